@@ -2746,6 +2746,37 @@ rules:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
+  name: fusebox-operator-fusebox-system-metrics
+  labels:
+    app.kubernetes.io/name: fusebox-operator
+    app.kubernetes.io/instance: fusebox
+    app.kubernetes.io/part-of: fusebox
+    app.kubernetes.io/version: "0.7.0"
+rules:
+- apiGroups: [authentication.k8s.io]
+  resources: [tokenreviews]
+  verbs: [create]
+- apiGroups: [authorization.k8s.io]
+  resources: [subjectaccessreviews]
+  verbs: [create]
+---
+# Bind this role to the account of your metrics scraper.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: fusebox-operator-fusebox-system-metrics-reader
+  labels:
+    app.kubernetes.io/name: fusebox-operator
+    app.kubernetes.io/instance: fusebox
+    app.kubernetes.io/part-of: fusebox
+    app.kubernetes.io/version: "0.7.0"
+rules:
+- nonResourceURLs: [/metrics]
+  verbs: [get]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
   name: fusebox-operator-fusebox-system-node-facts
   labels:
     app.kubernetes.io/name: fusebox-operator
@@ -2825,6 +2856,24 @@ roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
   name: fusebox-operator-fusebox-system-identity
+subjects:
+- kind: ServiceAccount
+  name: fusebox-operator
+  namespace: fusebox-system
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  name: fusebox-operator-fusebox-system-metrics
+  labels:
+    app.kubernetes.io/name: fusebox-operator
+    app.kubernetes.io/instance: fusebox
+    app.kubernetes.io/part-of: fusebox
+    app.kubernetes.io/version: "0.7.0"
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: ClusterRole
+  name: fusebox-operator-fusebox-system-metrics
 subjects:
 - kind: ServiceAccount
   name: fusebox-operator
@@ -2945,7 +2994,7 @@ spec:
   ports:
   # With identity, this port has its own TLS, so a service mesh must treat it as opaque TCP.
   - {name: agents, port: 7443, targetPort: agents}
-  - {name: metrics, port: 9090, targetPort: metrics, appProtocol: http}
+  - {name: metrics, port: 9090, targetPort: metrics, appProtocol: https}
 ---
 apiVersion: apps/v1
 kind: Deployment
@@ -2975,8 +3024,6 @@ spec:
         app.kubernetes.io/version: "0.7.0"
       annotations:
         kubectl.kubernetes.io/default-container: operator
-        prometheus.io/scrape: "true"
-        prometheus.io/port: "9090"
     spec:
       serviceAccountName: fusebox-operator
       enableServiceLinks: false
@@ -2987,6 +3034,7 @@ spec:
         imagePullPolicy: Never
         args:
         - --trust-domain=cluster.local
+        - --metrics-authorization
         env:
         - name: POD_NAMESPACE
           valueFrom: {fieldRef: {fieldPath: metadata.namespace}}

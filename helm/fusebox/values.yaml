@@ -135,11 +135,11 @@ crds:
   keep: true
 
 metrics:
-  # Whether the Service offers the metrics port and the pod carries the usual scrape annotations.
+  # Whether scrapers can read the operator's metrics, on the Service's port 9090.
   enabled: true
-  # Whether scrapers need a token that may GET /metrics. Bind the chart's ClusterRole ...-metrics-reader to their
-  # account.
-  authorization: false
+  # Whether they need HTTPS, and a token that may GET /metrics: bind the chart's ClusterRole ...-metrics-reader to their
+  # account. With false, any pod can read the names of all tenants' namespaces and groups over HTTP.
+  authorization: true
 
 monitoring:
   # Objects of the Prometheus operator: scrapes of the operator and of the agents, and alerts

@@ -6,6 +6,7 @@ both wait for their repairs together.
 
 import pytest
 from driver import Job
+from driver.cluster import SYSTEM
 from last_release import PROGRAMS, RELEASE
 from release_changes import assert_serves_the_definitions_of, change_release, roll_back
 from released_workloads import HandWrittenJob, Service, TrainingJob
@@ -41,6 +42,9 @@ def test_upgrade_and_rollback_restart_no_program_and_later_faults_are_repaired_a
     train.crash(0)
     forecast = train.forecast()
 
+    # The release's defaults would keep the installation open.
+    reusing = cluster.run("helm", "upgrade", "fusebox", "helm/fusebox", SYSTEM, "--reuse-values")
+    assert "--reset-then-reuse-values" in reusing.stderr
     change_release(lambda: cluster.install(rights), train, store, plain)
     assert_serves_the_definitions_of(root, cluster)
     job.until("the same forecast", lambda: train.forecast() == forecast)

@@ -22,10 +22,6 @@ spec:
       labels: {{- include "fusebox.labels" . | nindent 8 }}
       annotations:
         kubectl.kubernetes.io/default-container: operator
-        {{- if .Values.metrics.enabled }}
-        prometheus.io/scrape: "true"
-        prometheus.io/port: "9090"
-        {{- end }}
     spec:
       serviceAccountName: {{ include "fusebox.operator" . }}
       {{- with .Values.priorityClassName }}
@@ -43,7 +39,8 @@ spec:
         {{- else }}
         - --insecure
         {{- end }}
-        {{- if .Values.metrics.authorization }}
+        {{- /* The operator also listens on a port that the pod does not declare, so disabled metrics must not be open. */}}
+        {{- if or .Values.metrics.authorization (not .Values.metrics.enabled) }}
         - --metrics-authorization
         {{- end }}
         {{- with .Values.watchNamespaces }}

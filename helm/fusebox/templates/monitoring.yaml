@@ -16,6 +16,9 @@ spec:
     # Keeps the label namespace of each series, which is the group's namespace and not the operator's.
     honorLabels: true
     {{- if $.Values.metrics.authorization }}
+    scheme: https
+    # Each replica makes its own certificate, which no authority has signed.
+    tlsConfig: {insecureSkipVerify: true}
     # Prometheus sends its own token. Bind the ClusterRole
     # {{ include "fusebox.clusterwide" $ }}-metrics-reader to its account.
     bearerTokenFile: /var/run/secrets/kubernetes.io/serviceaccount/token

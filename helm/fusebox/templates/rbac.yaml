@@ -20,7 +20,7 @@
 {{- end }}
 {{- include "fusebox.grant" (dict "root" $ "name" (printf "%s-identity" $name) "namespace" "" "rules" $rules) }}
 {{- end }}
-{{- if .Values.metrics.authorization }}
+{{- if and .Values.metrics.enabled .Values.metrics.authorization }}
 {{- $rules := `
 - apiGroups: [authentication.k8s.io]
   resources: [tokenreviews]

@@ -10,5 +10,5 @@ spec:
   # With identity, this port has its own TLS, so a service mesh must treat it as opaque TCP.
   - {name: agents, port: 7443, targetPort: agents{{ if not (include "fusebox.identity" .) }}, appProtocol: kubernetes.io/h2c{{ end }}}
   {{- if .Values.metrics.enabled }}
-  - {name: metrics, port: 9090, targetPort: metrics, appProtocol: http}
+  - {name: metrics, port: 9090, targetPort: metrics, appProtocol: {{ if .Values.metrics.authorization }}https{{ else }}http{{ end }}}
   {{- end }}

@@ -16,9 +16,27 @@ def test_no_object_names_the_metrics_port_when_metrics_are_disabled(render):
     assert "9090" not in json.dumps(render("--set=metrics.enabled=false,networkPolicy.enabled=true").objects)
 
 
-def test_service_monitor_scrapes_the_metrics_port_of_the_operator(render):
-    (endpoint,) = render("--set=monitoring.serviceMonitor=true").one("ServiceMonitor")["spec"]["endpoints"]
-    assert endpoint["port"] == "metrics"
+def test_disabled_metrics_demand_a_token_that_the_operator_cannot_authorize(render):
+    chart = render("--set=metrics.enabled=false,metrics.authorization=false")
+    assert "--metrics-authorization" in chart.operator["args"]
+    assert chart.verbs("subjectaccessreviews") == {}
+
+
+def test_service_monitor_scrapes_over_https_with_a_token_by_default(render):
+    chart = render("--set=monitoring.serviceMonitor=true")
+    (endpoint,) = chart.one("ServiceMonitor")["spec"]["endpoints"]
+    assert "--metrics-authorization" in chart.operator["args"]
+    assert (
+        named(chart.one("Service")["spec"]["ports"], endpoint["port"])["appProtocol"] == endpoint["scheme"] == "https"
+    )
+    assert "bearerTokenFile" in endpoint
+    assert "prometheus.io/" not in json.dumps(chart.objects)
+
+
+def test_service_monitor_sends_no_token_over_http_without_authorization(render):
+    chart = render("--set=monitoring.serviceMonitor=true,metrics.authorization=false")
+    assert "--metrics-authorization" not in chart.operator["args"]
+    assert chart.one("ServiceMonitor")["spec"]["endpoints"] == [{"port": "metrics", "honorLabels": True}]
 
 
 def test_pod_monitor_scrapes_the_health_port_of_the_agents(render):

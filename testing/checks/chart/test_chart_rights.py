@@ -19,8 +19,10 @@ def test_operator_reads_and_watches_only_the_namespaces_of_watch_namespaces(rend
     assert "--watch-namespaces=team-a,team-b" in chart.operator["args"]
 
 
-def test_operator_has_no_cluster_wide_right_with_watch_namespaces_and_without_node_facts(render):
-    assert render("--set=watchNamespaces={team-a,team-b},nodeFacts.enabled=false").all("ClusterRoleBinding") == []
+def test_operator_has_no_cluster_wide_right_with_watch_namespaces_and_without_node_facts_and_metrics(render):
+    confined = "--set=watchNamespaces={team-a,team-b},nodeFacts.enabled=false"
+    assert render(confined).one("ClusterRoleBinding")["metadata"]["name"].endswith("-metrics")
+    assert render(confined, "--set=metrics.enabled=false").all("ClusterRoleBinding") == []
 
 
 def test_operator_lists_disruption_budgets_also_without_groups_by_label(render):
@@ -28,7 +30,7 @@ def test_operator_lists_disruption_budgets_also_without_groups_by_label(render):
 
 
 def test_no_rule_has_a_wildcard(render):
-    chart = render("--set=podActions.enabled=true,metrics.authorization=true", NODE_ACTIONS)
+    chart = render("--set=podActions.enabled=true", NODE_ACTIONS)
     rules = [rule for role in chart.all("Role", "ClusterRole") for rule in role["rules"]]
     assert rules
     assert [rule for rule in rules if any("*" in entry for entries in rule.values() for entry in entries)] == []
@@ -118,8 +120,8 @@ def test_operator_lists_namespaces_only_with_identity_in_the_whole_cluster(rende
     assert render("--set=watchNamespaces={team-a}").verbs("namespaces") == {None: {"get"}, "team-a": {"get"}}
 
 
-def test_operator_without_identity_may_neither_review_tokens_nor_read_secrets(render):
-    chart = render("--set=identity.enabled=false")
+def test_operator_without_identity_and_metrics_may_neither_review_tokens_nor_read_secrets(render):
+    chart = render("--set=identity.enabled=false,metrics.enabled=false")
     assert chart.verbs("tokenreviews") == chart.verbs("secrets") == {}
 
 
@@ -133,7 +135,8 @@ def test_operator_may_touch_config_maps_only_by_name(render):
 
 
 def test_metrics_authorization_grants_access_reviews(render):
-    assert render("--set=metrics.authorization=true").verbs("subjectaccessreviews") == {None: {"create"}}
+    assert render().verbs("subjectaccessreviews") == {None: {"create"}}
+    assert render("--set=metrics.authorization=false").verbs("subjectaccessreviews") == {}
 
 
 def test_groups_by_label_may_write_groups_and_only_read_workloads_in_the_watched_namespaces(render):

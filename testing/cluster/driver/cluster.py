@@ -13,7 +13,7 @@ from typing import Any, NamedTuple
 from embedded import record
 from embedded.layout import KUBECONFIG
 
-from . import api, node_marks
+from . import api, metrics, node_marks
 from .host import BUILD_SECONDS, ROOT, tool
 from .manifests import INJECT, Json, manifest
 from .node_marks import MARK, RECORD, TAINT
@@ -176,7 +176,9 @@ class Cluster:
 
     def leader(self) -> str:
         """The operator's pod that leads; empty if there is none."""
-        holder = self.get(SYSTEM, "lease", "fusebox-operator")["spec"].get("holderIdentity", "")
+        leases = "/apis/coordination.k8s.io/v1/namespaces/fusebox-system/leases"
+        found = api.request("GET", f"{leases}?fieldSelector=metadata.name=fusebox-operator")["items"]
+        holder = "".join(lease["spec"].get("holderIdentity", "") for lease in found)
         return next((pod for pod in self.operators() if pod in holder), "")
 
     def until_warm(self) -> None:
@@ -196,9 +198,15 @@ class Cluster:
             self.kubectl("rollout", "status", *operator, TIMEOUT)
 
     def operator_metrics(self) -> dict[str, float]:
-        path = "/api/v1/namespaces/fusebox-system/services/fusebox-operator:metrics/proxy/metrics"
-        lines = (line.rsplit(" ", 1) for line in self.kubectl("get", "--raw", path).splitlines() if line[:1] != "#")
-        return {series: float(value) for series, value in lines}
+        """Those of the leader, which alone has the series of groups."""
+        return metrics.of_operator(until("a leader", self.leader))
+
+    def service_monitor(self) -> Json:
+        """The one that this checkout's chart renders by default."""
+        only = "--set=monitoring.serviceMonitor=true", "--show-only=templates/monitoring.yaml"
+        text = self.output("helm", "template", "fusebox", "helm/fusebox", SYSTEM, *only)
+        # Unlike `read`, this needs no definition of the kind.
+        return dict(json.loads(self.kubectl("patch", "--local", "-f-", "--type=merge", "-p{}", "-ojson", stdin=text)))
 
     def start_sample(self) -> None:
         """Applies the README's sample, and waits until its six pods run and its fuse is intact."""

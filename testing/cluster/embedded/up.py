@@ -15,6 +15,7 @@ from . import (
     down,
     firewall,
     images,
+    metrics_reader,
     network,
     node_programs,
     pki,
@@ -130,6 +131,7 @@ def _bring_up(programs: Binaries, wanted: list[Node]) -> None:
     dns.wait()
     progress.step("DNS answers")
     waiting.until(api.accepts_pods, "pods are accepted", NODES_READY_SECONDS, "kube-controller-manager")
+    metrics_reader.create(programs)
     record.write(Cluster(len(wanted), str(programs.directory)))
 
 

@@ -91,7 +91,9 @@ public final class Main implements Callable<Integer> {
             description = "Port of /metrics (default ${DEFAULT-VALUE}).")
     private int metricsPort;
 
-    @Option(names = "--metrics-authorization", description = "Require a bearer token that is allowed to GET /metrics.")
+    @Option(
+            names = "--metrics-authorization",
+            description = "Require HTTPS, and a bearer token that is allowed to GET /metrics.")
     private boolean metricsAuthorization;
 
     @Option(

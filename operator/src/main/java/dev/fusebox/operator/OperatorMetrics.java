@@ -22,6 +22,7 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -59,7 +60,8 @@ final class OperatorMetrics implements AutoCloseable {
     /**
      * Starts serving metrics and probes.
      *
-     * @param scrapers authorizes requests for metrics; if empty, all requests are allowed
+     * @param scrapers authorizes requests for metrics, which then need HTTPS because they carry a token; if empty, all
+     *     requests are allowed, over HTTP
      * @param unready why {@code /readyz} fails; empty if it succeeds
      * @param unhealthy the same for {@code /healthz}
      */
@@ -78,7 +80,8 @@ final class OperatorMetrics implements AutoCloseable {
                 .register(registry)
                 .addLabelValues(version);
         HTTPServer.Builder served = HTTPServer.builder().port(metricsPort).registry(registry);
-        scrapers.ifPresent(served::authenticator);
+        scrapers.ifPresent(authorizer ->
+                served.authenticator(authorizer).httpsConfigurator(MetricsTls.withNewCertificate(Instant.now())));
         metrics = served.buildAndStart();
         probes = HttpServer.create(new InetSocketAddress(probesPort), 16);
         probes.setExecutor(Executors.newSingleThreadExecutor(run -> {
@@ -89,6 +92,10 @@ final class OperatorMetrics implements AutoCloseable {
         probes.createContext("/healthz", x -> answer(x, unhealthy.get()));
         probes.createContext("/readyz", x -> answer(x, unready.get()));
         probes.start();
+    }
+
+    int metricsPort() {
+        return metrics.getPort();
     }
 
     int probesPort() {

@@ -1,18 +1,18 @@
 package dev.fusebox.operator;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
-import com.sun.net.httpserver.HttpServer;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
@@ -20,6 +20,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -31,17 +32,15 @@ class MetricsAuthorizerTest {
     private final CountDownLatch slowAsked = new CountDownLatch(1);
     private final CountDownLatch answered = new CountDownLatch(1);
     private final ExecutorService threads = Executors.newCachedThreadPool();
-    private final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 4);
+    private final OperatorMetrics server = new OperatorMetrics(
+            0,
+            Optional.of(new MetricsAuthorizer(this::mayRead, now::get)),
+            0,
+            "test",
+            Optional::empty,
+            Optional::empty);
 
-    MetricsAuthorizerTest() throws IOException {
-        server.createContext("/metrics", exchange -> {
-                    exchange.sendResponseHeaders(204, -1);
-                    exchange.close();
-                })
-                .setAuthenticator(new MetricsAuthorizer(this::mayRead, now::get));
-        server.setExecutor(threads);
-        server.start();
-    }
+    MetricsAuthorizerTest() throws IOException {}
 
     private boolean mayRead(String token) {
         asked.add(token);
@@ -62,18 +61,22 @@ class MetricsAuthorizerTest {
     @AfterEach
     void stop() {
         answered.countDown();
-        server.stop(0);
+        server.close();
         threads.shutdownNow();
     }
 
     private int get(String... headers) throws Exception {
-        HttpRequest.Builder request = HttpRequest.newBuilder(
-                        URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/metrics"))
-                .timeout(Duration.ofSeconds(20));
+        return status("https://127.0.0.1:" + server.metricsPort() + "/metrics", headers);
+    }
+
+    private static int status(String url, String... headers) throws Exception {
+        SSLContext unverified = SSLContext.getInstance("TLS");
+        unverified.init(null, InsecureTrustManagerFactory.INSTANCE.getTrustManagers(), null);
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url)).timeout(Duration.ofSeconds(20));
         if (headers.length > 0) {
             request.headers(headers);
         }
-        try (HttpClient client = HttpClient.newHttpClient()) {
+        try (HttpClient client = HttpClient.newBuilder().sslContext(unverified).build()) {
             return client.send(request.build(), BodyHandlers.discarding()).statusCode();
         }
     }
@@ -84,7 +87,19 @@ class MetricsAuthorizerTest {
         assertThat(get("Authorization", "Basic eDp5")).isEqualTo(401);
         assertThat(get("Authorization", "Bearer somebody")).isEqualTo(403);
         assertThat(get("Authorization", "Bearer away")).isEqualTo(503);
-        assertThat(get("Authorization", "Bearer prometheus")).isEqualTo(204);
+        assertThat(get("Authorization", "Bearer prometheus")).isEqualTo(200);
+    }
+
+    @Test
+    void plainHttpReachesTheProbesButNotTheMetrics() throws Exception {
+        assertThat(status("http://127.0.0.1:" + server.probesPort() + "/healthz"))
+                .isEqualTo(200);
+        assertThat(status("http://127.0.0.1:" + server.probesPort() + "/metrics"))
+                .isEqualTo(404);
+        assertThatIOException()
+                .isThrownBy(() -> status(
+                        "http://127.0.0.1:" + server.metricsPort() + "/metrics", "Authorization", "Bearer prometheus"));
+        assertThat(asked).isEmpty();
     }
 
     @Test
@@ -111,7 +126,7 @@ class MetricsAuthorizerTest {
         get("Authorization", "Bearer prometheus");
         Future<Integer> waiting = threads.submit(() -> get("Authorization", "Bearer slow"));
         slowAsked.await();
-        assertThat(get("Authorization", "Bearer prometheus")).isEqualTo(204);
+        assertThat(get("Authorization", "Bearer prometheus")).isEqualTo(200);
         assertThat(get("Authorization", "Bearer other")).isEqualTo(403);
         answered.countDown();
         assertThat(waiting.get()).isEqualTo(403);

@@ -47,7 +47,9 @@ final class LeaderCommand implements Callable<Integer> {
                 SampleGroup group = new SampleGroup(fixture, SampleWorkload.Owner.DEPLOYMENT)) {
             group.start(options.members(), item -> {});
             for (int run = 1; run <= runs; run++) {
-                cuts.add(cut(fixture, group, run));
+                try (OperatorView operators = new OperatorView(fixture.client())) {
+                    cuts.add(cut(fixture, group, operators, run));
+                }
             }
         } finally {
             System.out.print(LeaderCut.table(cuts));
@@ -55,9 +57,8 @@ final class LeaderCommand implements Callable<Integer> {
         return LeaderCut.meetsBounds(cuts) ? 0 : 1;
     }
 
-    private LeaderCut cut(ReservedCluster fixture, SampleGroup group, int run) {
+    private LeaderCut cut(ReservedCluster fixture, SampleGroup group, OperatorView operators, int run) {
         EmbeddedCluster cluster = new EmbeddedCluster(fixture.root());
-        OperatorView operators = new OperatorView(fixture.client());
         int members = options.members();
         await("whole, with another operator on another node", () -> {
             String leader = fixture.access().operatorNode();

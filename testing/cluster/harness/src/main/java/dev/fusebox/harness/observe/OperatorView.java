@@ -2,16 +2,44 @@ package dev.fusebox.harness.observe;
 
 import dev.fusebox.harness.cluster.Chart;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reads the operators' metrics through the API server. */
-public record OperatorView(KubernetesClient client) {
+/** Reads the operators' metrics at their pods' addresses, with a token of the embedded cluster's reader of metrics. */
+public final class OperatorView implements AutoCloseable {
     private static final int METRICS_PORT = 9090;
+    private static final int ANSWER_MILLISECONDS = 5_000;
+
+    private final KubernetesClient client;
+    private final KubernetesClient scraper;
+
+    /** Requests a token, which lasts an hour. */
+    public OperatorView(KubernetesClient client) {
+        this.client = client;
+        String token = client.serviceAccounts()
+                .inNamespace("kube-system")
+                .withName("metrics-reader")
+                .tokenRequest()
+                .getStatus()
+                .getToken();
+        // No authority has signed the certificate of the metrics port.
+        this.scraper = new KubernetesClientBuilder()
+                .withConfig(new ConfigBuilder(Config.empty())
+                        .withOauthToken(token)
+                        .withTrustCerts()
+                        .withDisableHostnameVerification()
+                        .withRequestTimeout(ANSWER_MILLISECONDS)
+                        .withRequestRetryBackoffLimit(0)
+                        .build())
+                .build();
+    }
 
     /**
      * An operator that answered.
@@ -38,9 +66,12 @@ public record OperatorView(KubernetesClient client) {
 
     private Optional<Replica> replica(Pod pod) {
         String name = pod.getMetadata().getName();
-        String path = "/api/v1/namespaces/" + Chart.NAMESPACE + "/pods/" + name + ":" + METRICS_PORT + "/proxy/metrics";
+        String address = pod.getStatus().getPodIP();
+        if (address == null) {
+            return Optional.empty();
+        }
         try {
-            return Optional.ofNullable(client.raw(path))
+            return Optional.ofNullable(scraper.raw("https://" + address + ":" + METRICS_PORT + "/metrics"))
                     .map(Metrics::new)
                     .map(metrics -> new Replica(
                             name, pod.getSpec().getNodeName(), metrics.sum("fusebox_leader", Map.of()) == 1, (int)
@@ -48,5 +79,10 @@ public record OperatorView(KubernetesClient client) {
         } catch (KubernetesClientException unreachable) {
             return Optional.empty();
         }
+    }
+
+    @Override
+    public void close() {
+        scraper.close();
     }
 }
