@@ -6,8 +6,8 @@ import drained
 import torch
 import transformers
 from events import Log
+from last_checkpoint import last_of_transformers
 from transformers import TrainerControl, TrainerState
-from transformers.trainer_utils import get_last_checkpoint
 from transformers_save import SaveOnSigterm
 
 
@@ -40,7 +40,7 @@ def main() -> None:
         train_dataset=[{"input_ids": tokens, "labels": tokens}] * 2400,
         callbacks=[SaveOnSigterm(), Witness(log)],
     )
-    trainer.train(resume_from_checkpoint=get_last_checkpoint(log.folder))
+    trainer.train(resume_from_checkpoint=last_of_transformers(str(log.folder)))
 
 
 if __name__ == "__main__":

@@ -1,12 +1,13 @@
-"""Fits a line with PyTorch Lightning. All members share the working directory, which holds the checkpoint."""
+"""Fits a line with PyTorch Lightning. All members share the working directory, which holds the checkpoints."""
 
+import glob
 import os
+import zipfile
 
 import lightning
 import torch
 from lightning.pytorch.callbacks import ModelCheckpoint
 
-CHECKPOINT = "model.ckpt"
 STEPS = 2000
 DEVICES = 2
 
@@ -39,11 +40,13 @@ def main() -> None:
         devices=DEVICES,
         max_steps=STEPS,
         logger=False,
-        callbacks=[ModelCheckpoint(".", "model", enable_version_counter=False)],
+        callbacks=[ModelCheckpoint(".")],
         enable_progress_bar=False,
     )
     hundred_steps = torch.utils.data.DataLoader(torch.randn(100 * 32 * members * DEVICES, 16), batch_size=32)
-    trainer.fit(Line(), hundred_steps, ckpt_path=CHECKPOINT if os.path.exists(CHECKPOINT) else None)
+    # A crash can leave a torn file, which lacks the end of its archive.
+    complete = filter(zipfile.is_zipfile, glob.glob("*.ckpt"))
+    trainer.fit(Line(), hundred_steps, ckpt_path=max(complete, key=os.path.getmtime, default=None))
 
 
 if __name__ == "__main__":
