@@ -8,9 +8,11 @@ from pathlib import Path
 
 import headless_browser
 import pytest
+from client_programs import build
 from driver.cluster import IMAGE_ARCHIVES
 from driver.host import ROOT, tool
 from embedded import clients
+from last_release import COMMIT, RELEASE
 
 pytest_plugins = ["driver.fixtures"]
 
@@ -77,6 +79,23 @@ def agent_home():
 def fusebox_run():
     tool("run/build")
     return ROOT / "run/target/fusebox-run"
+
+
+@pytest.fixture(scope="session")
+def released_sources(tmp_path_factory):
+    """A folder with the clients and fusebox-run of the last release."""
+    folder = tmp_path_factory.mktemp("release")
+    archive = subprocess.run(["git", "-C", ROOT, "archive", f"--output={folder}/sources.tar", COMMIT, "client", "run"])
+    assert archive.returncode == 0, f"release {RELEASE} is not in this clone: run git fetch --unshallow"
+    build("tar", "-xf", "sources.tar", cwd=folder)
+    return folder
+
+
+@pytest.fixture(scope="session")
+def released_fusebox_run(released_sources):
+    built = released_sources / "fusebox-run"
+    build(ROOT / "tools/go", "build", "-buildvcs=false", "-o", built, "./cmd/fusebox-run", cwd=released_sources / "run")
+    return built
 
 
 @pytest.fixture(scope="session")

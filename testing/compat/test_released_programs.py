@@ -4,12 +4,10 @@ They stand for the programs of users, so only a step of the changelog may adapt 
 prints its rank, waits for a burn, prints it, and leaves. testing/upgrade runs the manifests and the reports.
 """
 
-import subprocess
-
 import pytest
-from client_programs import Clients, build
+from client_programs import Clients
 from driver.agents import GROUP
-from last_release import COMMIT, PROGRAMS, RELEASE
+from last_release import PROGRAMS
 from several_processes import FAILED, JAVA, PYTHON, outcome_after_a_leave
 
 
@@ -20,27 +18,14 @@ def pair(agent_home, local):
 
 
 @pytest.fixture(scope="module")
-def released_sources(root, tmp_path_factory):
-    folder = tmp_path_factory.mktemp("release")
-    archive = subprocess.run(["git", "-C", root, "archive", f"--output={folder}/sources.tar", COMMIT, "client", "run"])
-    assert archive.returncode == 0, f"release {RELEASE} is not in this clone: run git fetch --unshallow"
-    build("tar", "-xf", "sources.tar", cwd=folder)
-    return folder
-
-
-@pytest.fixture(scope="module")
 def clients(root, released_sources, tmp_path_factory):
     checkouts = {"released": released_sources, "today": root}
     return {name: Clients(checkout, tmp_path_factory.mktemp(name)) for name, checkout in checkouts.items()}
 
 
 @pytest.fixture(params=["released", "today"])
-def supervisor_program(request, root, released_sources, fusebox_run, tmp_path):
-    if request.param == "today":
-        return fusebox_run
-    built = tmp_path / "fusebox-run"
-    build(root / "tools/go", "build", "-buildvcs=false", "-o", built, "./cmd/fusebox-run", cwd=released_sources / "run")
-    return built
+def supervisor_program(request, fusebox_run, released_fusebox_run):
+    return fusebox_run if request.param == "today" else released_fusebox_run
 
 
 def assert_hears_a_burn_and_leaves(pair, command):
