@@ -787,13 +787,13 @@ spec:
                   \ named pod."
                 properties:
                   errorLines:
-                    description: "The last lines of the first pod's standard error,\
-                      \ from fusebox-run."
+                    description: "Where the first pod's log has its standard error,\
+                      \ or what --error-lines copies."
                     maxLength: 1024
                     type: "string"
                   output:
                     description: "The beginning of the output of fusebox-run's --on-hang\
-                      \ command in that pod."
+                      \ command, or where that pod's log has it."
                     maxLength: 2048
                     type: "string"
                   pods:
@@ -875,7 +875,7 @@ spec:
                         \ failed first."
                       properties:
                         errorLines:
-                          description: "The last lines of the command's standard error."
+                          description: "A summary of the error, or its last lines."
                           maxLength: 1024
                           type: "string"
                         exitCode:

@@ -25,7 +25,7 @@ public final class FirstErrorStatus {
     public Long step;
 
     @Size(max = 1024)
-    @JsonPropertyDescription("The last lines of the command's standard error.")
+    @JsonPropertyDescription("A summary of the error, or its last lines.")
     public String errorLines;
 
     @Min(1)

@@ -30,11 +30,11 @@ public final class HangStatus {
     public List<HungProcess> processes;
 
     @Size(max = 1024)
-    @JsonPropertyDescription("The last lines of the first pod's standard error, from fusebox-run.")
+    @JsonPropertyDescription("Where the first pod's log has its standard error, or what --error-lines copies.")
     public String errorLines;
 
     @Size(max = 2048)
-    @JsonPropertyDescription("The beginning of the output of fusebox-run's --on-hang command in that pod.")
+    @JsonPropertyDescription("The beginning of the output of fusebox-run's --on-hang command, or where that pod's log has it.")
     public String output;
 
     /** A rank that the others wait for. */
