@@ -17,15 +17,15 @@ from pathlib import Path
 
 rank, epoch, shared = int(os.environ["RANK"]), os.environ["FUSEBOX_EPOCH"], Path("/shared")
 for step in itertools.count():
+    if rank == 1 and (shared / "wait").exists():
+        print("TOKEN:", (shared / "wait").rename(shared / "waits").read_text(), file=sys.stderr, flush=True)
+        while (shared / "waits").exists():
+            time.sleep(0.1)
     body, headers = b'{"step": %d}' % step, {"Fusebox-Client": "test"}
     urllib.request.urlopen(urllib.request.Request("http://127.0.0.1:7117/v1/progress", body, headers)).close()
     print(f"epoch {epoch} step {step}.", flush=True)
     if rank == 1 and (shared / "crash").exists():
         raise ConnectionError("cannot log in with " + (shared / "crash").rename(shared / "crashed").read_text())
-    if rank == 1 and (shared / "wait").exists():
-        print("TOKEN:", (shared / "wait").rename(shared / "waits").read_text(), file=sys.stderr, flush=True)
-        while (shared / "waits").exists():
-            time.sleep(0.1)
     (shared / f"{epoch}-{step}-{rank}").touch()
     while not (shared / f"{epoch}-{step}-{1 - rank}").exists():
         time.sleep(0.05)
@@ -47,7 +47,7 @@ def start(job: Job) -> str:
     return next(pod for pod in job.nodes() if pod.startswith("train-1-"))
 
 
-def until_steady(job: Job, epoch: int, step: int = 60) -> None:
+def until_steady(job: Job, epoch: int, step: int = 30) -> None:
     job.until(f"steps in epoch {epoch}", lambda: len(job.logs.lines(f"epoch {epoch} step {step}.")) == 2)
 
 
@@ -83,7 +83,7 @@ def test_secret_stays_in_its_pods_log_through_a_pause_a_hang_and_crashes_and_why
         # A run that gets further than the last one keeps its pod.
         until_steady(job, epoch, step=10 * epoch)
     errors = [incident["firstError"] for incident in job.incidents()[:3]]
-    assert {error["errorLines"].partition("\n")[0] for error in errors} == {"ConnectionError at train.py:11"}
+    assert {error["errorLines"].partition("\n")[0] for error in errors} == {"ConnectionError at train.py:15"}
     hashes = {each["epoch"]: each.get("error") for each in job.status()["recovery"]["attempts"] if "error" in each}
     assert hashes[2] != hashes[3] == hashes[4]
     assert places_with(job, SECRET, pod) == []
@@ -95,4 +95,4 @@ def test_secret_stays_in_its_pods_log_through_a_pause_a_hang_and_crashes_and_why
     assert places_with(job, SECRET, pod) == []
 
     job.kubectl("delete", "pod", pod)
-    until_why_has(job, f"ConnectionError at train.py:11\nThe text was in the log of {pod}, but that pod is gone.")
+    until_why_has(job, f"ConnectionError at train.py:15\nThe text was in the log of {pod}, but that pod is gone.")
