@@ -3297,9 +3297,16 @@ spec:
   - name: ownAgent
     expression: >-
       variables.indexes.map(n, variables.containers[n].exists(c, c.name == 'fusebox-agent'))
+  - name: deviceHolders
+    expression: >-
+      variables.indexes.map(n, variables.pods[n].spec.containers.filter(c, size(c.?resources.?claims.orValue([])) > 0 || c.?resources.?limits.orValue({}).exists(name, name.contains('/') && !name.contains('kubernetes.io/') && string(c.resources.limits[name]) != '0')).map(c, string(c.name)))
   - name: obstacle
     expression: >-
-      variables.indexes.map(n, variables.supervised[n] ? '' : variables.labels[n][?'fusebox.dev/inject'].orValue('') == 'false' ? 'the label fusebox.dev/inject=false keeps the agent out; remove that label' : !variables.ownAgent[n] && variables.skipReason[n] != '' ? variables.skipReason[n] : variables.notWrappedReason[n] != '' ? variables.notWrappedReason[n] : 'this installation adds no agent here; pass the manifest through kubectl fusebox inject -f FILE')
+      variables.indexes.map(n, variables.supervised[n] ? '' : variables.labels[n][?'fusebox.dev/inject'].orValue('') == 'false' ? 'the label fusebox.dev/inject=false keeps the agent out; remove that label' : !variables.ownAgent[n] && variables.skipReason[n] != '' ? variables.skipReason[n] : variables.notWrappedReason[n] != '' ? variables.notWrappedReason[n] : size(variables.deviceHolders[n]) > 0 && !(variables.application[n].name in variables.deviceHolders[n]) &&
+        variables.application[n].name != variables.annotations[n][?'kubectl.kubernetes.io/default-container'].orValue('')
+        ? 'the label wraps the first container, but ' + variables.deviceHolders[n][0] + ' has the devices; ' +
+          'annotate the pod template kubectl.kubernetes.io/default-container: ' + variables.deviceHolders[n][0] :
+      'this installation adds no agent here; pass the manifest through kubectl fusebox inject -f FILE')
   validations:
   # The plugin's inject prints the same text.
   - expression: variables.obstacle.all(text, text == '')

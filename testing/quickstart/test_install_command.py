@@ -10,7 +10,8 @@ FAKES = {
     "docker": """
         echo "docker $*" >>"$CALLS"
         case $* in
-          *"--output target/images"*) for name in agent operator; do echo "$BUILT" >target/images/$name-image.tar; done ;;
+          *"--output target/images"*)
+            for name in agent operator; do echo "$BUILT" >target/images/$name-image.tar; done ;;
         esac
         [ "$1" != "${FAILING-}" ]""",
     "kind": 'echo "kind $*" >>"$CALLS"',

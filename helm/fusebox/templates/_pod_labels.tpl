@@ -27,6 +27,12 @@ name: FUSEBOX_RUN_PROFILE
 valueFrom: {fieldRef: {fieldPath: "metadata.labels['fusebox.dev/group']"}}
 {{- end }}
 
+{{/* A CEL expression that is true if the container c has a claim, or an extended resource such as nvidia.com/gpu. */}}
+{{- define "fusebox.hasDevice" -}}
+size(c.?resources.?claims.orValue([])) > 0 || c.?resources.?limits.orValue({}).exists(name, {{ "" -}}
+name.contains('/') && !name.contains('kubernetes.io/') && string(c.resources.limits[name]) != '0')
+{{- end }}
+
 {{/* A CEL expression that is true if the command line of the container c names fusebox-run. */}}
 {{- define "fusebox.runsSupervisor" -}}
 (c.?command.orValue([]) + c.?args.orValue([])).exists(word, word.matches(r'(^|[\s/\x22\x27])fusebox-run($|[\s\x22\x27])'))

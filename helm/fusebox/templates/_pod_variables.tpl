@@ -101,6 +101,9 @@ only a pod's controller puts there: ownerKinds and inJobSet.
 {{ include "fusebox.podVariables" . }}
 - name: ownAgent
   expression: "variables.containers.exists(c, c.name == 'fusebox-agent')"
+- name: deviceHolders
+  expression: >-
+    object.spec.containers.filter(c, {{ include "fusebox.hasDevice" . }}).map(c, string(c.name))
 # A pod has passed the injection already, so its command stays as it is.
 - name: obstacle
   expression: >-
@@ -111,6 +114,10 @@ only a pod's controller puts there: ownerKinds and inJobSet.
     'the installed chart has no groups by label; set its value groupsByLabel.enabled'
     {{- else }}
     variables.notWrappedReason != '' ? variables.notWrappedReason :
+    size(variables.deviceHolders) > 0 && !(variables.application.name in variables.deviceHolders) &&
+      variables.application.name != variables.annotations[?'kubectl.kubernetes.io/default-container'].orValue('')
+      ? 'the label wraps the first container, but ' + variables.deviceHolders[0] + ' has the devices; ' +
+        'annotate the pod template kubectl.kubernetes.io/default-container: ' + variables.deviceHolders[0] :
     {{- if include "fusebox.injects" . }}
     variables.ownAgent && variables.annotations[?'fusebox.dev/agent-from'].orValue('') != 'inject'
       ? 'the template already has an agent, so admission leaves it alone; remove the container fusebox-agent' :

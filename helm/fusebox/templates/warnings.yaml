@@ -90,9 +90,7 @@ spec:
   - name: misses
     expression: >-
       variables.guesses.map(containers, [containers[0].name] + containers.filter(c,
-        size(c.?resources.?claims.orValue([])) > 0 ||
-        c.?resources.?limits.orValue({}).exists(name,
-          name.contains('/') && !name.contains('kubernetes.io/') && string(c.resources.limits[name]) != '0')
+        {{ include "fusebox.hasDevice" . }}
       ).map(c, c.name)).filter(names, size(names) > 1 && names[0] != names[1])
   validations:
   {{- include "fusebox.labelWarnings" . | nindent 2 }}

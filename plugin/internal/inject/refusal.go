@@ -26,7 +26,12 @@ func (p *pod) expectsRanks(workload object) bool {
 // refusal says why admission refuses to create the workload, as far as the manifest and its namespace show that.
 func (p *pod) refusal(workload object, preview *Preview) Obstacle {
 	switch {
-	case preview.Supervised != nil || !p.expectsRanks(workload):
+	case !p.expectsRanks(workload):
+		return Obstacle{}
+	case preview.ByLabel && p.guesses() && preview.DeviceHolder != "":
+		return Obstacle{"the label wraps the first container, but " + preview.DeviceHolder + " has the devices",
+			"annotate the pod template " + DefaultContainer + ": " + preview.DeviceHolder}
+	case preview.Supervised != nil:
 		return Obstacle{}
 	case p.Labels[injectLabel] == "false":
 		return Obstacle{"the label fusebox.dev/inject=false keeps the agent out", "remove that label"}

@@ -89,7 +89,8 @@ func (l *linter) checkContainerChoice(pod *inject.Preview) {
 			remedy = annotate(pod.DeviceHolder)
 		}
 		l.add(pod, Error, DeviceContainerNotWrapped, fmt.Sprintf(
-			"Container %s has the devices, but fusebox-run wraps %s. A crash of %[1]s restarts nothing.", pod.DeviceHolder, wrapped), remedy)
+			"Container %s has the devices, but fusebox-run wraps %s. A crash of %[1]s restarts nothing.", pod.DeviceHolder, wrapped)+
+			refusalNote(pod), remedy)
 	case pod.Guessed:
 		message := "Fusebox wraps " + wrapped + " only because it is the first container. A crash of another restarts nothing."
 		if named != "" {

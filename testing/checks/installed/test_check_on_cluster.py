@@ -112,6 +112,8 @@ class TestFaultySetUps:
         workload = sound_job()
         template = workload["spec"]["template"]
         template["spec"]["containers"][0]["resources"] = {"limits": {DEVICE: 1}}
+        # Without a stated rank, kubectl apply would refuse this job.
+        template["spec"]["containers"][0]["env"] = [{"name": "RANK", "value": "0"}]
         template["spec"]["containers"].insert(
             0, {"name": "daemon", "image": IMAGE, "command": ["busybox", "tail", "-f", "/dev/null"]}
         )

@@ -55,6 +55,14 @@ def on_host_network(kind: str) -> Json:
     return made
 
 
+def behind_a_daemon(**annotations: str) -> Json:
+    made = job(container={"resources": {"limits": {"example.com/gpu": 1}}})
+    template = made["spec"]["template"]
+    template["metadata"]["annotations"] = annotations
+    template["spec"]["containers"].insert(0, {"name": "daemon", "image": "a", "command": ["serve"]})
+    return made
+
+
 BARE = job(container={"command": []})
 SOUND, UNWRAPPED = job()["spec"]["template"], BARE["spec"]["template"]
 PORT = {"ports": [{"containerPort": 7946}]}
@@ -88,6 +96,8 @@ CASES = {
     "namespace-opts-out": (job(), "opted-out", "the namespace has the label"),
     "own-agent": (job(initContainers=[{"name": "fusebox-agent", "image": "a"}]), "plain", "already has an agent"),
     "rank-in-the-line": (job(container={"command": [], "args": ["--node-rank=1"]}), "plain", "has no command"),
+    "devices-elsewhere": (behind_a_daemon(), "plain", "but program has the devices"),
+    "named-container": (behind_a_daemon(**{"kubectl.kubernetes.io/default-container": "program"}), "plain", ""),
     "wrapped": (job(), "plain", ""),
     "wrapped-pod": (pod(job()), "plain", ""),
     "profile-of-the-namespace": (job_set("train", [job({RUN: "torchrun"})]), "training", ""),

@@ -146,7 +146,8 @@ def test_each_object_that_is_left_out_gets_a_line(program):
     assert done.stderr.splitlines() == [
         "Job train: added the agent",
         "Service peers: unchanged: found no pod template",
-        "Job train: unchanged: this kind is not known; to add the agent, label its pod template fusebox.dev/inject=true",
+        "Job train: unchanged: this kind is not known; to add the agent, label its pod template "
+        "fusebox.dev/inject=true",
     ]
 
 
@@ -154,9 +155,8 @@ def test_each_object_that_is_left_out_gets_a_line(program):
     ("limits", "warning"), [("{cpu: 1}", "app, which is a guess"), ("{a.example/gpu: 1}", "but train has the devices")]
 )
 def test_first_of_several_containers_is_wrapped_with_a_warning(program, limits, warning):
-    done = program.run(
-        *OFFLINE, "-", *LABELS, stdin=JOB + f"      - {{name: train, resources: {{limits: {limits}}}}}\n"
-    )
+    text = JOB + f"      - {{name: train, resources: {{limits: {limits}}}}}\n"
+    done = program.run(*OFFLINE, "-", "--group=training", "--run=plain", stdin=text)
     outcome, second = done.stderr.splitlines()
     assert (done.returncode, outcome.endswith("wrapped the command of app")) == (0, True)
     assert (second.startswith("Warning: Job train: "), warning in second) == (True, True)
