@@ -43,7 +43,7 @@ spec:
       containers:
       - name: store
         image: busybox:1.37
-        command: [/var/run/fusebox/bin/fusebox-run, --]
+        command: [/var/run/fusebox/bin/fusebox-run, --wait-for-all=false, --]   # a leader never finishes
         args:
         - sh
         - -ec
