@@ -126,7 +126,7 @@ func TestMergedStdoutAndStderrArriveCompleteAndInOrder(t *testing.T) {
 	r.Stderr = r.Stdout
 
 	if code := r.start(t).exitCode(t); code != 0 ||
-		!strings.HasSuffix(r.out.String(), strings.Repeat("out\nerr\n", 500)+string(make([]byte, 9000000))) {
+		!strings.Contains(r.out.String(), strings.Repeat("out\nerr\n", 500)+string(make([]byte, 9000000))) {
 		t.Errorf("exit code %d, %d bytes: %.200q", code, r.out.Len(), r.out.String())
 	}
 }

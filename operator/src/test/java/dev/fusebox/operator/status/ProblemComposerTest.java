@@ -198,6 +198,7 @@ class ProblemComposerTest {
                         "Error EndsAtReplacement",
                         "Error PodsNotReplaceable",
                         "Error PodsNotReplaceable",
+                        "Error PodsNotReplaceable",
                         "Error ReadinessNotApplied",
                         "Error PodsNotReplaceable",
                         "Error PodsNotReplaceable",
