@@ -34,13 +34,16 @@ public final class BudgetReader {
     }
 
     private static DisruptionBudget budget(JsonNode item) {
+        // Like the Eviction API, Fusebox trusts no status that is older than the spec.
+        boolean current = item.at("/status/observedGeneration").asLong()
+                >= item.at("/metadata/generation").asLong();
         return new DisruptionBudget(
                 item.at("/metadata/name").asText(),
                 SpecReader.selector(
                         Serialization.jsonMapper().convertValue(item.at("/spec/selector"), PodSelector.class)),
                 item.at("/status/desiredHealthy").asInt(),
                 item.at("/status/expectedPods").asInt(),
-                item.at("/status/disruptionsAllowed").asInt() > 0,
+                current && item.at("/status/disruptionsAllowed").asInt() > 0,
                 item.at("/status/conditions").findValuesAsText("reason").contains("SyncFailed"),
                 item.at("/spec/unhealthyPodEvictionPolicy").asText().equals("AlwaysAllow"));
     }
