@@ -41,8 +41,12 @@ func (l *linter) checkPolicy(pod *inject.Preview) {
 	switch {
 	case !l.asksForReplacements(pod):
 	case pod.ByLabel && allowed.forbidsRetry && !options.HasOwnLimit:
+		remedy := "Annotate the pod template " + runOptions + ": --restarts=3. "
+		if allowed.survived == 0 {
+			remedy += allowed.remedy + " "
+		}
 		l.add(pod, Error, PodsNotReplaceable, "Fusebox only watches a workload that allows no retry, and replaces none of its pods.",
-			"If the program resumes, allow retries, or annotate the pod template "+runOptions+": --restarts=3.")
+			remedy+"Do so only if the program resumes from its checkpoints.")
 	case allowed.survived == 0:
 		l.add(pod, Error, EndsAtReplacement, "The workload's own policy ends it the first time that Fusebox replaces a pod.", allowed.remedy)
 	case allowed.survived < enoughReplacements:

@@ -36,9 +36,11 @@ def apply_remedy(workload, finding):
     elif add := re.match(r"(Label|Annotate) the pod template (.+?)\.( |$)", remedy):
         mapping = at(template, "metadata.labels" if add[1] == "Label" else "metadata.annotations")
         mapping.update(re.findall(rf"({KEY}): (\S+)", add[2]))
+        if (rest := remedy[add.end() :]).startswith("Set "):
+            apply_remedy(workload, finding | {"remedy": rest})
     elif label := re.fullmatch(rf"Set ({KEY}) to (\w+)\.", remedy):
         at(template, "metadata.labels")[label[1]] = label[2]
-    elif field := re.match(r"(?:If it resumes, s|S)et (spec\S*)\.(\w+) to (.+?)\.( |$)", remedy):
+    elif field := re.match(r"Set (spec\S*)\.(\w+) to (.+?)\.( |$)", remedy):
         at(workload, field[1])[field[2]] = yaml.safe_load(field[3])
     else:
         change_pod(template["spec"], message, remedy)
