@@ -1,4 +1,4 @@
-"""One upgrade from the last release and one rollback, under two jobs and a clustered service.
+"""One upgrade from the last release and one rollback, under a job and a clustered service.
 
 A new leader repairs nothing for a minute. So each workload gets its new agent and its fault during that minute, and
 both wait for their repairs together.
@@ -21,23 +21,15 @@ def service_namespace(empty_cluster, cluster, job_folder):
         yield made
 
 
-@pytest.fixture
-def plain_namespace(empty_cluster, cluster, job_folder):
-    with Job(cluster, "plain", job_folder) as made:
-        yield made
-
-
 def test_upgrade_and_rollback_restart_no_program_and_later_faults_are_repaired_among_agents_of_both_versions(
-    empty_cluster, cluster, job, service_namespace, plain_namespace, root, version
+    empty_cluster, cluster, job, service_namespace, root, version
 ):
     rights = f"--set=podActions.enabled=true,unattended.namespaces={{{job.namespace}}}"
     released = cluster.install(rights, release=RELEASE)
     job.apply(cluster.read(PROGRAMS / "profile.yaml"))
     train, store = TrainingJob(job, "train", "slow-saves"), Service(service_namespace)
-    plain = HandWrittenJob(plain_namespace)
     train.until_next_epoch()
     store.until_whole_after_starts(1, 1, 1)
-    plain.until_running()
     # The release stores an incident and an attempt, which the upgrade takes over.
     train.crash(0)
     forecast = train.forecast()
@@ -45,10 +37,9 @@ def test_upgrade_and_rollback_restart_no_program_and_later_faults_are_repaired_a
     # The release's defaults would keep the installation open.
     reusing = cluster.run("helm", "upgrade", "fusebox", "helm/fusebox", SYSTEM, "--reuse-values")
     assert "--reset-then-reuse-values" in reusing.stderr
-    change_release(lambda: cluster.install(rights), train, store, plain)
+    change_release(lambda: cluster.install(rights), train, store)
     assert_serves_the_definitions_of(root, cluster)
     job.until("the same forecast", lambda: train.forecast() == forecast)
-    plain.job.until("a job's timeouts", lambda: plain.frozen_pod_is_noticed() == "after 60 s")
 
     job.evict(train.ranks[1].pod)
     store.job.evict("store-0")
@@ -64,7 +55,7 @@ def test_upgrade_and_rollback_restart_no_program_and_later_faults_are_repaired_a
     assert (train.agent_versions(), store.agent_versions()) == mixed
     assert (train.status()["type"], store.job.status()["type"]) == ("DistributedJob", "ClusteredService")
 
-    change_release(lambda: roll_back(cluster), train, store, plain)
+    change_release(lambda: roll_back(cluster), train, store)
     assert_serves_the_definitions_of(released, cluster)
 
     # The released operator does both with agents of today.
@@ -78,3 +69,15 @@ def test_upgrade_and_rollback_restart_no_program_and_later_faults_are_repaired_a
     assert store.repairs() == [("Restart", store.starts(member)[-1].uid) for member in (0, 1)]
     hows = [each.get("how") for each in job.incidents()]
     assert (hows[:2], hows[-1]) == (["Frozen", "Frozen"], "Crashed")
+
+
+# Until its next epoch, this job has the release's timeouts of 2 s, which the suites beside `upgrade` would exceed.
+@pytest.mark.long
+def test_job_with_the_releases_defaults_gets_patient_timeouts_and_is_not_restarted(empty_cluster, cluster, job):
+    cluster.install(release=RELEASE)
+    plain = HandWrittenJob(job)
+    plain.until_running()
+
+    change_release(cluster.install, plain)
+    job.until("a job's timeouts", lambda: plain.frozen_pod_is_noticed() == "after 60 s")
+    change_release(lambda: roll_back(cluster), plain)
