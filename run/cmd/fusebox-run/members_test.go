@@ -171,7 +171,7 @@ func TestJobEndsInsteadOfRestartingWithoutAHostThatHasFinishedAndExited(t *testi
 func TestHostsOutliveAStalledAgentAndRestartAFinishedHostWhenAnotherFails(t *testing.T) {
 	j := startHosts(t, 3)
 
-	j.stallAgent(1, 4 * time.Second)
+	j.stallAgent(1, 4*time.Second)
 	j.exit(1, 1, 0)
 	j.awaitLog(1, "the command is done: waiting")
 	j.exit(2, 1, 1)

@@ -34,7 +34,8 @@ public final class HangStatus {
     public String errorLines;
 
     @Size(max = 2048)
-    @JsonPropertyDescription("The beginning of the output of fusebox-run's --on-hang command, or where that pod's log has it.")
+    @JsonPropertyDescription(
+            "The beginning of the output of fusebox-run's --on-hang command, or where that pod's log has it.")
     public String output;
 
     /** A rank that the others wait for. */
