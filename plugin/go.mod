@@ -7,7 +7,7 @@ toolchain go1.27.3
 
 replace fusebox.dev/run => ../run
 
-// Raise these together with those of the embedded cluster, so that the tests compile each package only once.
+// Raise these together with those of the embedded cluster. When both use the same Go, each package is compiled once.
 require (
 	fusebox.dev/run v0.0.0
 	github.com/go-logr/logr v1.4.4

@@ -15,7 +15,7 @@ BUILD_SECONDS = 3600
 
 # No C compiler and no paths of this machine, so that the result runs on any x86_64 Linux and is the same everywhere.
 ENVIRONMENT = {"CGO_ENABLED": "0", "GOWORK": "off", "GOFLAGS": ""}
-# The options of tools/go, so that the plugin and the cluster share their compiled packages.
+# The options of tools/go. When the plugin and the cluster use the same Go, they share their compiled packages.
 OPTIONS = ("-mod=readonly", "-trimpath", "-gcflags=all=-dwarf=false")
 # Without inlining, the compiler needs a quarter less time. These trees hold most of the code, but not the libraries in
 # which the cluster spends its time. The programs behave the same, so the cache's key leaves this out.
