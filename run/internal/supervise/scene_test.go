@@ -24,6 +24,8 @@ const (
 	s       = time.Second
 	ms      = time.Millisecond
 	forever = 1000 * time.Hour
+	// When a renewal is due as a freeze begins, either could come first. So the freeze begins this much later.
+	freezeLag = time.Nanosecond
 )
 
 // scene is a group, an agent and a command in virtual time, with a grace of 5 s and a lease of 2 s. All times count
@@ -137,6 +139,9 @@ func play(t *testing.T, c scene) *stage {
 		p.begunAt, p.reaped = time.Now(), make(chan struct{}, 1)
 		signals := make(chan os.Signal, 8)
 		for _, one := range append(c.signals, signalAt{time.Hour, syscall.SIGTERM}) {
+			if one.signal == syscall.SIGUSR1 {
+				one.at += freezeLag
+			}
 			time.AfterFunc(one.at, func() { signals <- one.signal })
 		}
 		code = (&Supervisor{
@@ -326,8 +331,8 @@ func (p *stage) endAll(code int) {
 
 func (p *stage) Signal(received os.Signal) {
 	if received == syscall.SIGUSR1 && p.freeze > 0 {
-		p.locked(func() { p.frozenUntil = p.now() + p.freeze })
-		time.Sleep(p.freeze)
+		p.locked(func() { p.frozenUntil = p.now() + p.freeze - freezeLag })
+		time.Sleep(p.freeze - freezeLag)
 		return
 	}
 	p.mutex.Lock()
