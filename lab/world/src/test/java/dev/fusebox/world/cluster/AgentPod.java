@@ -47,8 +47,8 @@ public interface AgentPod {
     /** Handles the agent's exit after SIGTERM. */
     void onExit();
 
-    /** Returns whether the network carries packets between the pod and the operator. */
-    boolean hasPathToOperator();
+    /** Returns whether the network carries packets between the pod and that replica of the operator. */
+    boolean hasPathTo(Replica replica);
 
     /** Sees each message of the agent to the operator. */
     void onSent(AgentMessage message);

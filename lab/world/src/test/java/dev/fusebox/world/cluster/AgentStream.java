@@ -47,7 +47,7 @@ final class AgentStream extends ClientCall<AgentMessage, OperatorMessage> {
     @Override
     public void start(Listener<OperatorMessage> responses, Metadata headers) {
         listener = responses;
-        if (!pod.hasPathToOperator() || replica.process.hasEnded()) {
+        if (!pod.hasPathTo(replica) || replica.process.hasEnded()) {
             agent.after(World.nanos(1), this::closeAtAgent);
         } else {
             transmit(replica.process, () -> toAgent(listener::onReady));
@@ -116,7 +116,7 @@ final class AgentStream extends ClientCall<AgentMessage, OperatorMessage> {
     }
 
     private void flush() {
-        if (pod.hasPathToOperator() && silentSeconds < keepAliveSeconds) {
+        if (pod.hasPathTo(replica) && silentSeconds < keepAliveSeconds) {
             inTransit.forEach(Runnable::run);
             inTransit.clear();
         }
@@ -124,7 +124,7 @@ final class AgentStream extends ClientCall<AgentMessage, OperatorMessage> {
 
     private void keepAlive() {
         flush();
-        silentSeconds = pod.hasPathToOperator() && agent.runs() && replica.process.runs() && !closedAtAgent
+        silentSeconds = pod.hasPathTo(replica) && agent.runs() && replica.process.runs() && !closedAtAgent
                 ? 0
                 : silentSeconds + 1;
         if (silentSeconds < keepAliveSeconds) {

@@ -28,6 +28,9 @@ import java.util.TreeMap;
 public final class Replica implements LeadershipListener {
     private static final long BUSY_TICK_NANOS = World.nanos(0.5);
 
+    /** The node of a member on which this replica runs. By default it has a node of its own, without faults. */
+    public Optional<SimNode> node = Optional.empty();
+
     final String name;
     final SimProcess process;
     final Leadership leadership;

@@ -200,6 +200,12 @@ public final class SimAgent implements Hosts.Agent, PeerLinks {
         process.after(World.nanos(seconds), () -> lifecycle.terminate(pod::onExit));
     }
 
+    /** Stops the process as SIGSTOP does, or lets it go on. */
+    public void setStopped(boolean now) {
+        world.hosts.setFrozen(pod.host(), now);
+        process.setFrozen(now);
+    }
+
     /** Ends the process. A host that stays up resets its connections. */
     public void kill(boolean hostStaysUp) {
         if (hostStaysUp) {

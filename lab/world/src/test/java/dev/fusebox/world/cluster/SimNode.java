@@ -86,6 +86,10 @@ public final class SimNode {
         powerCuts--;
     }
 
+    public boolean hasPower() {
+        return powerCuts == 0;
+    }
+
     /** Shows a new boot in the Node's status. */
     public void reportNewBoot() {
         world.api.mergeStatus(path, "{'nodeInfo':{'bootID':'%08x'}}".formatted((long) world.now()));
@@ -218,7 +222,7 @@ public final class SimNode {
         return ready && !reachesApi();
     }
 
-    boolean isCutOff() {
+    public boolean isCutOff() {
         return cutOff || onIsland;
     }
 
@@ -228,7 +232,7 @@ public final class SimNode {
 
     /** Returns whether the kubelet runs, and reaches the API server. */
     public boolean reachesApi() {
-        return powerCuts == 0 && !isCutOff() && !kubeletSilent;
+        return hasPower() && !isCutOff() && !kubeletSilent;
     }
 
     /** Returns whether neither the kubelet nor any member on the node can be reached. */

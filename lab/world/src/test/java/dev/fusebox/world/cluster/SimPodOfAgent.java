@@ -67,7 +67,7 @@ record SimPodOfAgent(World world, SimPod pod) implements AgentPod {
     }
 
     @Override
-    public boolean hasPathToOperator() {
+    public boolean hasPathTo(Replica replica) {
         return !pod.operatorBlocked && !pod.node.isCutOff();
     }
 

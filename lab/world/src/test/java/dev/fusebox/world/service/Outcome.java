@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 /**
  * What a story has shown.
  *
+ * @param failedRequests the sum over its Services
  * @param seconds the length of the run
  * @param quorumSecondsGained how much longer the service has had its quorum than its twin
  * @param quorumsAfterLongestDelay see {@link ServiceReferee#quorumsAfterLongestDelay}
@@ -17,6 +18,9 @@ record Outcome(
         Story story,
         List<Violation> violations,
         int repairs,
+        int marks,
+        int failedRequests,
+        int twinsFailedRequests,
         int seconds,
         int quorumSecondsGained,
         int quorumsAfterLongestDelay,
@@ -33,11 +37,15 @@ record Outcome(
             } catch (RuntimeException | AssertionError defect) {
                 throw new AssertionError(story + run.timeline(), defect);
             }
+            referee.compareRequests(twin.service);
             timelines.accept("without Fusebox:" + twin.timeline() + "\nwith Fusebox:" + run.timeline());
             return new Outcome(
                     story,
                     referee.violations(twin::hadQuorumAt),
                     referee.repairs(),
+                    referee.marks(),
+                    run.failedRequests(),
+                    twin.failedRequests(),
                     run.second(),
                     run.secondsWithQuorum() - twin.secondsWithQuorum(),
                     referee.quorumsAfterLongestDelay(),
@@ -51,8 +59,8 @@ record Outcome(
 
     @Override
     public String toString() {
-        StringBuilder text = new StringBuilder("seed %d: %s%n  %s%n  %d repairs in %d s"
-                .formatted(story.seed(), story.faults(), story.spec(), repairs, seconds));
+        StringBuilder text = new StringBuilder("seed %d: %s%n  %s%n  %d repairs and %d marks in %d s; %d failed requests, and %d in the twin"
+                .formatted(story.seed(), story.faults(), story.spec(), repairs, marks, seconds, failedRequests, twinsFailedRequests));
         violations.forEach(violation -> text.append("\n  ").append(violation));
         return text.toString();
     }

@@ -37,7 +37,18 @@ record ServiceFault(int second, Kind kind, int member, int amount) {
         CRASH_AGENT,
         /** The agent's whole container is killed. */
         KILL_AGENT,
-        LOSE_LEADER
+        LOSE_LEADER,
+        CUT_NODE,
+        CUT_POD,
+        /** The kubelet alone loses the API server. */
+        SILENCE_KUBELET,
+        /** The operator's leader runs on the member's node, whose pods reach only each other and the API server. */
+        ISOLATE_WITH_LEADER,
+        STOP_AGENT,
+        BLOCK_PEER_PORT,
+        BLOCK_ALL_PEER_PORTS,
+        /** The agent reaches neither its peers nor the operator. */
+        BLOCK_AGENT
     }
 
     /** Returns the time by which the fault has ended, unless it lasts for ever. */
@@ -67,6 +78,14 @@ record ServiceFault(int second, Kind kind, int member, int amount) {
             case CRASH_AGENT -> target.ifPresent(ServicePod::crashAgent);
             case KILL_AGENT -> target.ifPresent(ServicePod::killAgent);
             case LOSE_LEADER -> service.world.operators.leader().ifPresent(leader -> leader.lose(amount));
+            case CUT_NODE -> target.ifPresent(pod -> service.network.cut(pod.node, amount));
+            case CUT_POD -> target.ifPresent(pod -> service.network.cut(pod, amount));
+            case SILENCE_KUBELET -> target.ifPresent(pod -> silence(service, pod.node));
+            case ISOLATE_WITH_LEADER -> target.ifPresent(pod -> isolateWithLeader(service, pod.node));
+            case STOP_AGENT -> target.ifPresent(pod -> pod.stopAgent(amount));
+            case BLOCK_PEER_PORT -> target.ifPresent(pod -> service.network.blockPeerPort(pod::equals, amount));
+            case BLOCK_ALL_PEER_PORTS -> service.network.blockPeerPort(pod -> true, amount);
+            case BLOCK_AGENT -> target.ifPresent(pod -> service.network.blockAgent(pod, amount));
         }
     }
 
@@ -96,6 +115,16 @@ record ServiceFault(int second, Kind kind, int member, int amount) {
                 node.powerOn();
             });
         }
+    }
+
+    private void silence(Service service, SimNode node) {
+        node.kubeletSilent = true;
+        service.world.after(amount, () -> node.kubeletSilent = false);
+    }
+
+    private void isolateWithLeader(Service service, SimNode node) {
+        service.world.operators.leader().ifPresent(leader -> leader.node = Optional.of(node));
+        service.network.isolatePodsOf(node, amount);
     }
 
     private void drain(Service service, SimNode node) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.kubernetes.requests.ApiRequests;
 import dev.fusebox.world.cluster.World;
+import dev.fusebox.world.service.model.Mark;
 import dev.fusebox.world.service.model.Service;
 import dev.fusebox.world.service.model.ServicePod;
 import dev.fusebox.world.service.model.ServiceSpec;
@@ -15,6 +16,8 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The real operator only observes here. Each test makes the repairs, or forges the conditions, of a wrong one. */
 class ServiceRefereeTest {
@@ -103,6 +106,66 @@ class ServiceRefereeTest {
         world.run(70);
 
         assertThat(brokenRules()).containsExactlyInAnyOrder(Rule.HEALTHY_BUT_NOT_READY, Rule.STALLED_WITHOUT_FAILURE);
+    }
+
+    @ParameterizedTest
+    @EnumSource(Mark.class)
+    void markOfAHealthyMemberBreaksOnlyThatRule(Mark mark) {
+        mark(member(0), mark);
+
+        assertThat(brokenRules()).containsExactly(Rule.MARKS_A_SERVING_POD);
+    }
+
+    @Test
+    void marksOfSlowMembersBreakARuleOnlyWhenTheyEmptyTheService() {
+        service.pods().forEach(pod -> pod.main.server().orElseThrow().slowDown(60));
+        world.run(2);
+
+        mark(member(0), Mark.FAILED_CHECK);
+        mark(member(1), Mark.FAILED_CHECK);
+        assertThat(brokenRules()).isEmpty();
+        mark(member(2), Mark.FAILED_CHECK);
+        assertThat(brokenRules()).containsExactly(Rule.TAKES_THE_LAST_ENDPOINT);
+    }
+
+    @Test
+    void deletionOfAMarkedMemberStillCostsTheBudget() {
+        member(0).crash();
+        mark(member(1), Mark.SILENT);
+
+        delete(member(1));
+
+        assertThat(brokenRules()).contains(Rule.COSTS_BUDGET);
+    }
+
+    @Test
+    void liveKubeletUndoesAMarkWithinTenSeconds() {
+        world.operators.close();
+        mark(member(0), Mark.SILENT);
+        world.run(0.1);
+        assertThat(service.endpoints.getFirst().routes()).containsExactly(member(1), member(2));
+
+        world.run(11);
+
+        assertThat(service.endpoints.getFirst().routes()).hasSize(3);
+    }
+
+    @Test
+    void deadNodeFailsAThirdOfTheRequestsUntilItIsNotReadyWhichAHealthyTwinDoesNotExcuse() {
+        service.powerOff(member(0).node);
+        world.run(70);
+        try (ServiceRun twin = new ServiceRun(new Story(0, spec, List.of()), false)) {
+            twin.runUntil(150);
+            referee.compareRequests(twin.service);
+        }
+
+        assertThat(service.endpoints.getFirst().failedRequests()).isBetween(490 / 3, 520 / 3);
+        assertThat(brokenRules()).containsExactly(Rule.FAILS_REQUESTS);
+    }
+
+    private void mark(ServicePod pod, Mark mark) {
+        String patch = "{'status':{'conditions':[{'type':'Ready','status':'False','reason':'" + mark.reason + "'}]}}";
+        world.api.send("PATCH", path(pod) + "/status", "application/strategic-merge-patch+json", patch.replace('\'', '"'));
     }
 
     private ServicePod member(int index) {

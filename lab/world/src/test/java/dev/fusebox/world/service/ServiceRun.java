@@ -2,6 +2,7 @@ package dev.fusebox.world.service;
 
 import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.world.cluster.World;
+import dev.fusebox.world.service.model.Endpoints;
 import dev.fusebox.world.service.model.Service;
 import dev.fusebox.world.service.model.ServicePod;
 import java.util.BitSet;
@@ -12,7 +13,7 @@ final class ServiceRun implements AutoCloseable {
     private static final int NODES = 8;
 
     /** By then the service has formed, and the operator's leader may act. */
-    private static final int WARM_UP_SECONDS = 80;
+    static final int WARM_UP_SECONDS = 80;
 
     private static final int LONGEST_SECONDS = 3_600;
 
@@ -65,6 +66,10 @@ final class ServiceRun implements AutoCloseable {
 
     int secondsWithQuorum() {
         return quorum.cardinality();
+    }
+
+    int failedRequests() {
+        return service.endpoints.stream().mapToInt(Endpoints::failedRequests).sum();
     }
 
     String timeline() {

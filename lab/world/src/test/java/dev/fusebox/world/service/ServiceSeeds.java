@@ -58,6 +58,12 @@ final class ServiceSeeds {
                 all.stream().filter(outcome -> outcome.repairs() > 0).count(),
                 all.stream().mapToInt(Outcome::repairs).sum(),
                 all.stream().mapToInt(Outcome::seconds).sum() / 3_600);
+        System.out.printf(
+                "%5d had marks; %d requests failed in all, and %d in the twins%n",
+                all.stream().filter(outcome -> outcome.marks() > 0).count(),
+                all.stream().mapToInt(Outcome::failedRequests).sum(),
+                all.stream().mapToInt(Outcome::twinsFailedRequests).sum());
+        count(all, "failed under half as many requests as the twin", one -> 2 * one.failedRequests() < one.twinsFailedRequests());
         count(all, "had a quorum for over a minute longer than the twin", one -> one.quorumSecondsGained() > 60);
         count(all, "had a quorum for over a minute less than the twin", one -> one.quorumSecondsGained() < -60);
         count(all, "lost a quorum to a repair that had waited ten minutes", one -> one.quorumsAfterLongestDelay() > 0);

@@ -2,6 +2,8 @@ package dev.fusebox.world.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.world.service.referee.Violation;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,8 +26,8 @@ class ServiceSeedsTest {
         "30234, its agent restarts and the leader is lost",
         "40374, the only well member was unreachable for a moment"
     })
-    void hungMemberIsRepairedInTime(String seed, String although) {
-        assertThat(ServiceSeeds.run(seed + "-" + seed)).as(although).isEmpty();
+    void hungMemberIsRepairedInTime(int seed, String although) {
+        assertThat(violationsOfBasicStory(seed)).as(although).isEmpty();
     }
 
     @ParameterizedTest(name = "{1}")
@@ -36,23 +38,27 @@ class ServiceSeedsTest {
         "60947, a StatefulSet shrinks while its first pod terminates on a lost node",
         "62959, a drain comes right after the loss of a node"
     })
-    void groupIsNotReadyAfterAFailure(String seed, String when) {
-        assertThat(ServiceSeeds.run(seed + "-" + seed)).as(when).isEmpty();
+    void groupIsNotReadyAfterAFailure(int seed, String when) {
+        assertThat(violationsOfBasicStory(seed)).as(when).isEmpty();
     }
 
     @Test
     void slowMemberStaysWhileAnotherHasStartedButHasNoCheckYet() {
-        assertThat(ServiceSeeds.run("62162-62162")).isEmpty();
+        assertThat(violationsOfBasicStory(62162)).isEmpty();
     }
 
     @Test
     void blockedCordonStallsNoGroupThatHasLeftTheNode() {
-        assertThat(ServiceSeeds.run("60866-60866")).isEmpty();
+        assertThat(violationsOfBasicStory(60866)).isEmpty();
     }
 
     @Test
     @Tag("long")
     void manyServicesBreakNoRule() {
         assertThat(ServiceSeeds.run("10-299")).as("the failed seeds").isEmpty();
+    }
+
+    private static List<Violation> violationsOfBasicStory(int seed) {
+        return Outcome.of(Story.drawBasic(seed), timelines -> {}).violations();
     }
 }

@@ -5,6 +5,7 @@ import dev.fusebox.world.service.model.ServiceSpec;
 import dev.fusebox.world.service.model.ServiceSpec.Budget;
 import dev.fusebox.world.service.model.ServiceSpec.Group;
 import dev.fusebox.world.service.model.ServiceSpec.Readiness;
+import dev.fusebox.world.service.model.ServiceSpec.Setting;
 import dev.fusebox.world.service.model.ServiceSpec.Start;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,8 +36,42 @@ record Story(int seed, ServiceSpec spec, List<ServiceFault> faults) {
             Kind.SCALE,
             Kind.SCALE);
 
-    /** Draws a service with one to four faults, and sometimes a fault of Fusebox itself among them. */
+    private static final List<Kind> NETWORK_AND_AGENT_KINDS = List.of(
+            Kind.CUT_NODE,
+            Kind.CUT_NODE,
+            Kind.CUT_POD,
+            Kind.CUT_POD,
+            Kind.SILENCE_KUBELET,
+            Kind.STOP_AGENT,
+            Kind.STOP_AGENT,
+            Kind.BLOCK_PEER_PORT,
+            Kind.BLOCK_ALL_PEER_PORTS,
+            Kind.BLOCK_AGENT);
+
+    /** Draws a basic story, and may make it a pair, give it a primary, and add a fault of the network or an agent. */
     static Story draw(int seed) {
+        Story basic = drawBasic(seed);
+        SplittableRandom random = new SplittableRandom(~seed).split();
+        ServiceSpec spec = basic.spec;
+        int members = random.nextInt(4) == 0 && spec.members() == 3 ? 2 : spec.members();
+        Setting setting = new Setting(random.nextBoolean() && spec.isStatefulSet(), false, pick(random, 0, 20, 60));
+        List<ServiceFault> faults = new ArrayList<>(basic.faults);
+        if (random.nextInt(3) > 0) {
+            faults.add(new ServiceFault(
+                    random.nextInt(faults.getLast().second() + 60),
+                    NETWORK_AND_AGENT_KINDS.get(random.nextInt(NETWORK_AND_AGENT_KINDS.size())),
+                    random.nextInt(15),
+                    pick(random, 5, 20, 45, 120)));
+        }
+        return new Story(
+                seed,
+                new ServiceSpec(
+                        spec.kind(), members, spec.start(), spec.readiness(), spec.budget(), spec.group(), setting),
+                faults);
+    }
+
+    /** Draws a service with one to four faults, and sometimes the end of an agent or the leader among them. */
+    static Story drawBasic(int seed) {
         SplittableRandom random = new SplittableRandom(seed).split().split();
         ServiceSpec spec = spec(random);
         List<ServiceFault> faults = new ArrayList<>();

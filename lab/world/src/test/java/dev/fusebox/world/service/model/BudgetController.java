@@ -33,8 +33,14 @@ public final class BudgetController {
     }
 
     /** Returns whether the budget can spare a ready pod. */
-    public boolean allowsDisruption() {
+    private boolean allowsDisruption() {
         return budget == Budget.NONE || currentHealthy() > desiredHealthy();
+    }
+
+    /** Returns whether the budget needs the pod. Fusebox's own mark frees it from no budget. */
+    public boolean needs(ServicePod pod) {
+        int others = currentHealthy() - (pod.isReady() && !pod.isDeleted() ? 1 : 0);
+        return pod.isReadyButForAMark() && others < desiredHealthy();
     }
 
     /** Returns whether the Eviction API accepts the eviction of the pod. */

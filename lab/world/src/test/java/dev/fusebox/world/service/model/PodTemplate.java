@@ -59,7 +59,7 @@ final class PodTemplate {
         }
         return """
                 'restartPolicy':'Always','terminationGracePeriodSeconds':%d,'initContainers':[%s],
-                'containers':[{'name':'server',%s}]""".formatted(ServicePod.GRACE_SECONDS, String.join(",", initContainers), probes(spec));
+                'containers':[{'name':'server','ports':[{'containerPort':%d,'protocol':'TCP'}],%s}]""".formatted(ServicePod.GRACE_SECONDS, String.join(",", initContainers), Server.PORT, probes(spec));
     }
 
     private static String agent(boolean restartRule) {
@@ -77,7 +77,7 @@ final class PodTemplate {
                         spec.readiness() == ServiceSpec.Readiness.PORT
                                 ? port
                                 : "'httpGet':{'port':8080,'path':'/healthz'}",
-                        ServerContainer.READINESS_PERIOD_SECONDS,
+                        spec.readiness().periodSeconds,
                         spec.readiness().timeoutSeconds,
                         ServerContainer.READINESS_FAILURES);
         String startup =

@@ -2,6 +2,8 @@ package dev.fusebox.world.service.model;
 
 /** One process of the service's program. It loads its data, joins the others, and then answers requests. */
 public final class Server {
+    static final int PORT = 8080;
+
     /** The time in which a slow server answers. */
     private static final int SLOW_SECONDS = 3;
 

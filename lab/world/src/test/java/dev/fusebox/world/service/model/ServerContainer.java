@@ -6,7 +6,6 @@ import java.util.Optional;
 public final class ServerContainer {
     static final int STARTUP_DELAY_SECONDS = 10;
     static final int STARTUP_PERIOD_SECONDS = 2;
-    static final int READINESS_PERIOD_SECONDS = 3;
     static final int READINESS_FAILURES = 3;
 
     /** A server finds damaged data this long after its start. */
@@ -14,6 +13,7 @@ public final class ServerContainer {
 
     final Container container;
     private final Service service;
+    private final ServicePod pod;
     private Optional<Server> server = Optional.empty();
     private int seconds;
     private int missedProbes;
@@ -21,7 +21,8 @@ public final class ServerContainer {
     private boolean crashed;
     private double crashedAt = Double.NEGATIVE_INFINITY;
 
-    ServerContainer(Service service) {
+    ServerContainer(Service service, ServicePod pod) {
+        this.pod = pod;
         this.service = service;
         container = new Container(service, "server");
     }
@@ -79,13 +80,13 @@ public final class ServerContainer {
         failedRuns = running.listens() ? 0 : failedRuns;
         if (!container.started) {
             probeStartup(running);
-        } else if (seconds % READINESS_PERIOD_SECONDS == 0) {
+        } else if (pod.isDueEvery(service.spec.readiness().periodSeconds)) {
             probeReadiness(running);
         }
     }
 
     private void probeStartup(Server running) {
-        if (running.listens() && seconds >= STARTUP_DELAY_SECONDS && seconds % STARTUP_PERIOD_SECONDS == 0) {
+        if (accepts(running) && seconds >= STARTUP_DELAY_SECONDS && seconds % STARTUP_PERIOD_SECONDS == 0) {
             container.started = true;
             probeReadiness(running);
         } else if (seconds >= service.spec.start().probeSeconds()) {
@@ -95,10 +96,14 @@ public final class ServerContainer {
 
     private void probeReadiness(Server running) {
         ServiceSpec.Readiness probe = service.spec.readiness();
-        boolean passes =
-                probe == ServiceSpec.Readiness.PORT ? running.listens() : running.answersWithin(probe.timeoutSeconds);
+        boolean passes = accepts(running)
+                && (probe == ServiceSpec.Readiness.PORT || running.answersWithin(probe.timeoutSeconds));
         missedProbes = passes ? 0 : missedProbes + 1;
         container.ready = passes || (container.ready && missedProbes < READINESS_FAILURES);
+    }
+
+    private boolean accepts(Server running) {
+        return running.listens() && !service.network.isCut(pod);
     }
 
     private void fail(int exitCode) {

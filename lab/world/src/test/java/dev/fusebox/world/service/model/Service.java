@@ -26,6 +26,13 @@ public final class Service implements AutoCloseable {
     public final World world;
     public final ServiceSpec spec;
     public final BudgetController budget;
+    public final Network network = new Network(this);
+
+    /** The Service of all members, and then that of the primary if there is one. */
+    public final List<Endpoints> endpoints = new ArrayList<>();
+
+    /** Sees each mark of Fusebox, and each renewal, when it is stored. */
+    public BiConsumer<ServicePod, Mark> onMark = (pod, mark) -> {};
 
     /** Sees each pod that Fusebox stops, before its kubelet does. The text names the action. */
     public BiConsumer<ServicePod, String> onRepair = (pod, action) -> {};
@@ -56,6 +63,10 @@ public final class Service implements AutoCloseable {
         origin = world.wall().minusNanos(World.nanos(world.now()));
         budget = new BudgetController(this);
         controller = spec.isStatefulSet() ? new StatefulSetController(this) : new DeploymentController(this);
+        endpoints.add(new Endpoints(this, NAME, pod -> true));
+        if (spec.setting().hasPrimary()) {
+            endpoints.add(new Endpoints(this, NAME + "-primary", pod -> pod.index == 0));
+        }
         world.referee.stop.run();
         world.api.front = new ServiceApi(this, world.api.model);
         world.api.model.watch(this::onChange);
@@ -67,7 +78,7 @@ public final class Service implements AutoCloseable {
             world.api.store(
                     GROUP_PATH,
                     "{'metadata':{'name':'%1$s','namespace':'%1$s','uid':'uid-group','generation':1},'spec':%2$s}"
-                            .formatted(NAME, spec.group().json()));
+                            .formatted(NAME, spec.group().json(spec.setting().detectsQuickly())));
         } else {
             world.operators.close();
         }
@@ -174,6 +185,12 @@ public final class Service implements AutoCloseable {
         more.add(pod);
         pods = List.copyOf(more);
         pod.object.create();
+        network.update();
+    }
+
+    void marked(ServicePod pod, Mark mark) {
+        world.log("FUSEBOX marks " + pod + " with " + mark.reason);
+        onMark.accept(pod, mark);
     }
 
     void repaired(ServicePod pod, String action) {
@@ -203,18 +220,13 @@ public final class Service implements AutoCloseable {
                     .filter(pod -> pod.object.path.equals(change.path()))
                     .forEach(pod -> pod.object.onChange(change.after()));
             world.after(0.01, budget::store);
+            world.after(0.02, () -> endpoints.forEach(Endpoints::store));
         }
     }
 
     private void sync() {
-        for (ServicePod pod : pods) {
-            if (pod.node.reachesApi()) {
-                notReadySince.remove(pod.node);
-                pod.sync();
-            } else if (!pod.node.isReady()) {
-                giveUp(pod);
-            }
-        }
+        world.nodes.forEach(this::controlNode);
+        pods.forEach(ServicePod::sync);
         if (changed) {
             changed = false;
             controller.run();
@@ -223,11 +235,18 @@ public final class Service implements AutoCloseable {
         }
     }
 
-    /** Does what the node controller does with a pod on a node that is not ready. */
-    private void giveUp(ServicePod pod) {
-        pod.object.markNotReady();
-        if (now() - notReadySince.computeIfAbsent(pod.node, node -> now()) >= TOLERATION_SECONDS) {
-            delete(pod);
+    /** Does what the node controller does with the pods of a node that is not ready. */
+    private void controlNode(SimNode node) {
+        if (node.isReady() || node.reachesApi()) {
+            notReadySince.remove(node);
+            return;
+        }
+        List<ServicePod> its = pods.stream().filter(pod -> pod.node == node).toList();
+        Double since = notReadySince.putIfAbsent(node, now());
+        if (since == null) {
+            its.forEach(pod -> pod.object.markNotReady());
+        } else if (now() - since >= TOLERATION_SECONDS) {
+            its.forEach(this::delete);
         }
     }
 

@@ -7,6 +7,9 @@ import java.util.Optional;
 public final class ServicePod {
     static final int GRACE_SECONDS = 30;
 
+    /** The kubelet kills a sidecar that outlasts the grace period by this much. */
+    private static final int SIDECAR_GRACE_SECONDS = 2;
+
     /** The kubelet needs this long to create a sandbox, or to remove all containers for a restart in place. */
     private static final int SETUP_SECONDS = 1;
 
@@ -30,6 +33,9 @@ public final class ServicePod {
     private int terminatingSeconds;
     private boolean agentSignalled;
 
+    /** Whether the kubelet has heard of the pod. */
+    private boolean assigned;
+
     ServicePod(Service service, String name, int index, int revision, SimNode node, boolean initHangs) {
         this.service = service;
         this.name = name;
@@ -42,7 +48,7 @@ public final class ServicePod {
                 ? Optional.of(new Container(service, "prepare"))
                 : Optional.empty();
         sidecar = service.hasFusebox ? Optional.of(new Sidecar(service, this)) : Optional.empty();
-        main = new ServerContainer(service);
+        main = new ServerContainer(service, this);
         resumesAt = service.now() + SETUP_SECONDS;
         object = new PodObject(service, this);
     }
@@ -52,22 +58,37 @@ public final class ServicePod {
         return object.isReady();
     }
 
+    /** Returns whether Kubernetes shows the pod as ready, or would do so without Fusebox's mark. */
+    public boolean isReadyButForAMark() {
+        return object.isReadyButForAMark();
+    }
+
+    public Optional<Mark> mark() {
+        return object.mark();
+    }
+
     /** Returns whether the pod's deletion has begun. */
     public boolean isDeleted() {
         return object.isDeleted();
     }
 
+    /** Returns whether the node is off, or cut off from everything. */
     public boolean isOnLostNode() {
-        return !node.reachesApi();
+        return !node.hasPower() || node.isCutOff();
+    }
+
+    /** Returns whether the packets of clients reach the pod. */
+    public boolean isReachable() {
+        return service.network.connects(Optional.empty(), this);
     }
 
     public boolean isDamaged() {
         return service.isDamaged(this);
     }
 
-    /** Returns whether the server answers requests, if only slowly. */
+    /** Returns whether the server answers the requests of clients, if only slowly. */
     public boolean serves() {
-        return main.server().filter(Server::serves).isPresent();
+        return isReachable() && main.server().filter(Server::serves).isPresent();
     }
 
     /** Returns whether the server answers at its usual speed, and is to stay. */
@@ -85,9 +106,19 @@ public final class ServicePod {
         return init.filter(Container::runs).map(Container::runSeconds).orElse(-1.0);
     }
 
-    /** Returns for how long the agent has run; negative if it does not run. */
+    /** Returns for how long the agent has run undisturbed; negative if it does not. */
     public double agentSeconds() {
         return sidecar.map(Sidecar::agentSeconds).orElse(-1.0);
+    }
+
+    /** Returns whether the agent is stopped, or the network keeps it from its peers. */
+    public boolean hasDisturbedAgent() {
+        return sidecar.filter(Sidecar::isDisturbed).isPresent();
+    }
+
+    /** Stops the agent's process for that long. */
+    public void stopAgent(double seconds) {
+        sidecar.ifPresent(its -> its.stop(seconds));
     }
 
     /** Ends the agent, which comes back inside its container. */
@@ -113,6 +144,7 @@ public final class ServicePod {
         sidecar.ifPresent(its -> its.end(255, "Unknown", false));
         main.end(255, "Unknown");
         initDone = false;
+        assigned = false;
     }
 
     void restartInPlace() {
@@ -125,14 +157,24 @@ public final class ServicePod {
         object.report();
     }
 
-    /** Does a second's work of the kubelet. */
+    /** Returns whether a timer of the kubelet fires in this second. Its phase is the same in a service and its twin. */
+    boolean isDueEvery(int seconds) {
+        return ((long) service.now() + index) % seconds == 0;
+    }
+
+    /** Does a second's work of the kubelet, which goes on with what it knows while it lacks the API server. */
     void sync() {
-        if (isDeleted()) {
+        assigned |= node.reachesApi();
+        if (!assigned) {
+            return;
+        }
+        if (isDeleted() && (node.reachesApi() || terminatingSeconds > 0)) {
             terminate();
         } else if (service.now() >= resumesAt) {
             advance();
         }
         object.report();
+        object.reconcile();
     }
 
     private void advance() {
@@ -182,6 +224,8 @@ public final class ServicePod {
         } else if (!agentSignalled) {
             agentSignalled = true;
             sidecar.ifPresent(Sidecar::terminate);
+        } else if (terminatingSeconds > GRACE_SECONDS + SIDECAR_GRACE_SECONDS) {
+            sidecar.ifPresent(its -> its.end(137, "Error", true));
         }
     }
 

@@ -1,7 +1,25 @@
 package dev.fusebox.world.service.model;
 
+import java.util.ArrayList;
+import java.util.List;
+
 /** What the owner of a service has written into its manifests, and how its server starts. */
-public record ServiceSpec(Kind kind, int members, Start start, Readiness readiness, Budget budget, Group group) {
+public record ServiceSpec(
+        Kind kind, int members, Start start, Readiness readiness, Budget budget, Group group, Setting setting) {
+    public ServiceSpec(Kind kind, int members, Start start, Readiness readiness, Budget budget, Group group) {
+        this(kind, members, start, readiness, budget, group, new Setting(false, false, 0));
+    }
+
+    /**
+     * What decides how soon the clients feel a change.
+     *
+     * @param hasPrimary whether a second Service selects only the pod with the ordinal 0
+     * @param detectsQuickly whether the group has the default timings of detection and check.
+     *     Heartbeats take much of a run's time, so they are otherwise ten times slower
+     * @param watchLagSeconds how long a kubelet that has regained the API server needs to see a changed condition
+     */
+    public record Setting(boolean hasPrimary, boolean detectsQuickly, int watchLagSeconds) {}
+
     /** The workload's kind, and a StatefulSet's podManagementPolicy. */
     public enum Kind {
         ORDERED_STATEFUL_SET,
@@ -26,16 +44,20 @@ public record ServiceSpec(Kind kind, int members, Start start, Readiness readine
     /** The readiness probe. */
     public enum Readiness {
         /** A request with the timeout of the group's check. */
-        STRICT(2),
+        STRICT(2, 3),
         /** A request that a slow member still answers in time. */
-        PATIENT(5),
+        PATIENT(5, 3),
         /** A connection, which a hung member still accepts. */
-        PORT(1);
+        PORT(1, 3),
+        /** A request that a slow member answers in time, at Kubernetes' default period. */
+        RARE(5, 10);
 
         final int timeoutSeconds;
+        final int periodSeconds;
 
-        Readiness(int timeoutSeconds) {
+        Readiness(int timeoutSeconds, int periodSeconds) {
             this.timeoutSeconds = timeoutSeconds;
+            this.periodSeconds = periodSeconds;
         }
     }
 
@@ -75,19 +97,26 @@ public record ServiceSpec(Kind kind, int members, Start start, Readiness readine
 
         public static final int CHECK_FAILURES = 3;
 
-        /** Returns the spec. Heartbeats take much of a run's time, so they are ten times slower than by default. */
-        String json() {
-            String check = """
-                    ,'application':{'httpGet':{'port':8080,'path':'/healthz'},'periodMilliseconds':%1$d,
-                      'timeoutMilliseconds':%1$d,'failureThreshold':%2$d}""".formatted(1_000 * CHECK_SECONDS, CHECK_FAILURES);
+        /** Returns the spec. */
+        String json(boolean detectsQuickly) {
+            List<String> detection = new ArrayList<>();
+            String check = "'httpGet':{'port':" + Server.PORT + ",'path':'/healthz'}";
+            if (!detectsQuickly) {
+                detection.add("""
+                        'heartbeatIntervalMilliseconds':2000,'timeoutMilliseconds':5000,
+                        'suspicionTimeoutMilliseconds':2000,'unresponsiveTimeoutMilliseconds':3000""");
+                check += ",'periodMilliseconds':%1$d,'timeoutMilliseconds':%1$d,'failureThreshold':%2$d"
+                        .formatted(1_000 * CHECK_SECONDS, CHECK_FAILURES);
+            }
+            if (checks) {
+                detection.add("'application':{" + check + "}");
+            }
             return """
-                    {'selector':{'matchLabels':{'app':'%s'}},'minMembers':2,
-                     'detection':{'heartbeatIntervalMilliseconds':2000,'timeoutMilliseconds':5000,
-                      'suspicionTimeoutMilliseconds':2000,'unresponsiveTimeoutMilliseconds':3000%s},
+                    {'selector':{'matchLabels':{'app':'%s'}},'minMembers':2,'detection':{%s},
                      'remediation':{'mode':'Enforce','podAction':'%s','nodeAction':'%s','patienceSeconds':%d%s}}
                     """.formatted(
                             Service.NAME,
-                            checks ? check : "",
+                            String.join(",", detection),
                             evicts ? "Evict" : "Restart",
                             cordons ? "Cordon" : "None",
                             patienceSeconds,

@@ -8,6 +8,7 @@ import dev.fusebox.core.member.PersistedState;
 import dev.fusebox.proto.v1.AgentMessage;
 import dev.fusebox.proto.v1.OrderResult;
 import dev.fusebox.world.cluster.AgentPod;
+import dev.fusebox.world.cluster.Replica;
 import dev.fusebox.world.cluster.SimAgent;
 import dev.fusebox.world.cluster.SimProcess;
 import dev.fusebox.world.cluster.World;
@@ -27,7 +28,8 @@ final class Sidecar implements AgentPod {
     private final Path folder;
     private Optional<SimAgent> agent = Optional.empty();
     private PersistedState state = PersistedState.NONE;
-    private double agentStartedAt;
+    private double undisturbedSince;
+    private boolean stopped;
 
     Sidecar(Service service, ServicePod pod) {
         this.service = service;
@@ -42,6 +44,9 @@ final class Sidecar implements AgentPod {
 
     /** Does a second's work of the kubelet. The agent's startup probe passes a second after its start. */
     void sync() {
+        if (isDisturbed()) {
+            undisturbedSince = service.now();
+        }
         if (container.runs()) {
             container.started = true;
             container.ready = true;
@@ -55,12 +60,31 @@ final class Sidecar implements AgentPod {
 
     private void startAgent() {
         agent = Optional.of(new SimAgent(service.world, this));
-        agentStartedAt = service.now();
+        undisturbedSince = service.now();
     }
 
-    /** Returns for how long the agent has run; negative if it does not run. */
+    /** Returns for how long the agent has run undisturbed; negative if it does not. */
     double agentSeconds() {
-        return agent.isPresent() ? service.now() - agentStartedAt : -1;
+        return agent.isPresent() && !isDisturbed() ? service.now() - undisturbedSince : -1;
+    }
+
+    /** Returns whether the agent is stopped, or the network keeps it from its peers. */
+    boolean isDisturbed() {
+        return stopped || service.network.blocksPeersOf(pod) || (pod.node.hasPower() && !pod.isReachable());
+    }
+
+    /** Stops the agent's process for that long. */
+    void stop(double seconds) {
+        agent.filter(any -> !stopped).ifPresent(running -> {
+            stopped = true;
+            running.setStopped(true);
+            service.world.after(seconds, () -> agent.filter(running::equals).ifPresent(this::resume));
+        });
+    }
+
+    private void resume(SimAgent running) {
+        stopped = false;
+        running.setStopped(false);
     }
 
     /** Ends the agent, but not its container. Its parent starts it again in the next second. */
@@ -90,8 +114,9 @@ final class Sidecar implements AgentPod {
 
     private void stopProcess(boolean hostStaysUp) {
         agent.ifPresent(running -> running.kill(hostStaysUp));
-        agent = Optional.empty();
         service.world.hosts.stop(host(), hostStaysUp);
+        agent.filter(any -> stopped).ifPresent(this::resume);
+        agent = Optional.empty();
     }
 
     void removeFiles() {
@@ -156,8 +181,8 @@ final class Sidecar implements AgentPod {
     }
 
     @Override
-    public boolean hasPathToOperator() {
-        return pod.node.reachesApi();
+    public boolean hasPathTo(Replica replica) {
+        return service.network.connects(replica.node, pod) && !service.network.blocksOperatorOf(pod);
     }
 
     @Override

@@ -64,14 +64,15 @@ final class ConditionsReferee {
                 .filter(pod -> symptoms.matters(pod) || !pod.isDeleted() || !pod.isOnLostNode())
                 .toList();
         return pods.size() == service.wanted()
-                && pods.stream().allMatch(pod -> pod.isWell() && pod.isReady() && symptoms.matters(pod));
+                && pods.stream().allMatch(pod -> pod.isWell() && pod.isReadyButForAMark() && symptoms.matters(pod))
+                && pods.stream().noneMatch(ServicePod::hasDisturbedAgent);
     }
 
     private boolean hasTrouble() {
         return situation.hasSpentActions()
                 || service.pods().stream()
                         .filter(pod -> service.spec.isStatefulSet() || !pod.isDeleted())
-                        .anyMatch(pod -> symptoms.hadFaultWithin(pod, 1) || isOverdue(pod));
+                        .anyMatch(pod -> symptoms.hadFaultWithin(pod, 1) || pod.hasDisturbedAgent() || isOverdue(pod));
     }
 
     private boolean isOverdue(ServicePod pod) {

@@ -125,7 +125,7 @@ final class DeadlineReferee {
         boolean delayed = anotherIsAway && clocks.delayedSeconds <= Waits.LONGEST_SECONDS + group.patienceSeconds();
         if (isStorm(pod, hasOutlastedAStorm(pod, clocks, others))) {
             waitFor(clocks, Waits.PAUSE_SECONDS);
-        } else if (delayed || mustWait() || budgetForbids(pod) || quorumForbids(pod, others)) {
+        } else if (delayed || mustWait() || pod.hasDisturbedAgent() || budgetForbids(pod) || quorumForbids(pod, others)) {
             waitFor(clocks, 0);
         }
         int waitSeconds = Math.max(clocks.mayRepairAfterSeconds, group.patienceSeconds());
@@ -151,7 +151,7 @@ final class DeadlineReferee {
     /** Two hung members must not protect each other for good. */
     private static boolean hasOutlastedAStorm(ServicePod pod, Clocks clocks, List<ServicePod> others) {
         return clocks.seconds > Waits.LONGEST_SECONDS
-                && !pod.isReady()
+                && !pod.isReadyButForAMark()
                 && others.stream().anyMatch(ServicePod::isWell);
     }
 
@@ -180,10 +180,8 @@ final class DeadlineReferee {
     }
 
     private boolean budgetForbids(ServicePod pod) {
-        if (group.restartRule() && !group.evicts()) {
-            return pod.isReady() && !service.budget.allowsDisruption();
-        }
-        return !service.budget.allowsEviction(pod);
+        boolean evicts = group.evicts() || !group.restartRule();
+        return service.budget.needs(pod) || (evicts && !service.budget.allowsEviction(pod));
     }
 
     private boolean quorumForbids(ServicePod pod, List<ServicePod> others) {

@@ -33,7 +33,7 @@ final class RepairReferee {
                 .filter(other -> other != pod && !other.isDeleted())
                 .toList();
         long ready = others.stream().filter(ServicePod::isReady).count();
-        if (pod.isReady() && ready < service.budget.desiredHealthy()) {
+        if (service.budget.needs(pod)) {
             violation.accept(Rule.COSTS_BUDGET, repair + ", which is ready, and leaves " + ready + " ready");
         }
         if (pod.serves()) {

@@ -2,6 +2,9 @@ package dev.fusebox.world.service.referee;
 
 /** The ways in which Fusebox can fail a service. The module's README defines each. */
 public enum Rule {
+    FAILS_REQUESTS,
+    MARKS_A_SERVING_POD,
+    TAKES_THE_LAST_ENDPOINT,
     COSTS_QUORUM,
     COSTS_BUDGET,
     STOPS_A_START,

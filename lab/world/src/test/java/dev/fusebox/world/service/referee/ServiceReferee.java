@@ -1,5 +1,6 @@
 package dev.fusebox.world.service.referee;
 
+import dev.fusebox.world.service.model.Endpoints;
 import dev.fusebox.world.service.model.Service;
 import dev.fusebox.world.service.model.ServicePod;
 import java.util.ArrayList;
@@ -12,6 +13,7 @@ public final class ServiceReferee {
     private final Symptoms symptoms;
     private final Situation situation;
     private final RepairReferee repairs;
+    private final MarkReferee marks;
     private final DeadlineReferee deadlines;
     private final ConditionsReferee conditions;
     private final List<Violation> violations = new ArrayList<>();
@@ -25,6 +27,8 @@ public final class ServiceReferee {
         repairs = new RepairReferee(service, symptoms, this::violation);
         deadlines = new DeadlineReferee(service, symptoms, situation, stored, this::violation);
         conditions = new ConditionsReferee(service, symptoms, situation, stored, this::violation);
+        marks = new MarkReferee(service, this::violation);
+        service.onMark = marks::onMark;
         service.onRepair = this::onRepair;
         service.world.everySecond(this::sample);
     }
@@ -38,6 +42,24 @@ public final class ServiceReferee {
         return violations.stream()
                 .filter(one -> one.rule() != Rule.COSTS_QUORUM || twinHasQuorum.test(one.second()))
                 .toList();
+    }
+
+    /** Compares each client's failed requests with those of the twin, which has run for as long. */
+    public void compareRequests(Service twin) {
+        for (int i = 0; i < service.endpoints.size(); i++) {
+            Endpoints own = service.endpoints.get(i);
+            int twins = twin.endpoints.get(i).failedRequests();
+            if (own.failedRequests() > twins + twins / 10 + 10) {
+                violation(
+                        Rule.FAILS_REQUESTS,
+                        own.failedRequests() + " requests to " + own.name + " fail, and " + twins + " in the twin");
+            }
+        }
+    }
+
+    /** Returns how often Fusebox has marked a pod, renewals included. */
+    public int marks() {
+        return marks.marks();
     }
 
     /** Returns how many pods and nodes Fusebox has repaired. */
@@ -63,6 +85,7 @@ public final class ServiceReferee {
     private void sample() {
         symptoms.sample();
         situation.sample();
+        marks.sample();
         deadlines.sample();
         conditions.sample();
     }

@@ -41,7 +41,7 @@ final class Symptoms {
     void sample() {
         current.keySet().retainAll(service.pods());
         for (ServicePod pod : service.pods()) {
-            (pod.isOnLostNode() ? lostAt : reachedAt).put(pod, service.now());
+            (pod.isReachable() ? reachedAt : lostAt).put(pod, service.now());
             if (pod.serves()) {
                 servedAt.put(pod, service.now());
             }
@@ -53,9 +53,9 @@ final class Symptoms {
         return current;
     }
 
-    /** Returns whether the member has hung or lost its node, and shows no symptom so far. */
+    /** Returns whether the member has hung or is out of reach, and shows no symptom so far. */
     boolean hasUnseenFailure(ServicePod pod) {
-        return !current.containsKey(pod) && !pod.isDeleted() && (pod.isImpaired() || pod.isOnLostNode());
+        return !current.containsKey(pod) && !pod.isDeleted() && (pod.isImpaired() || !pod.isReachable());
     }
 
     /** Returns whether the member has had a fault within that time, with or without a symptom. */
@@ -64,10 +64,10 @@ final class Symptoms {
         return pod.isDamaged() || pod.main.isDown() || pod.main.crashedAt() > since || wasUnwellWithin(pod, seconds);
     }
 
-    /** Returns whether the member has hung, been slow, or been on a lost node within that time. */
+    /** Returns whether the member has hung, been slow, or been out of reach within that time. */
     boolean wasUnwellWithin(ServicePod pod, int seconds) {
         double since = service.now() - seconds;
-        return pod.isOnLostNode()
+        return !pod.isReachable()
                 || lostAt.getOrDefault(pod, Double.NEGATIVE_INFINITY) > since
                 || pod.main.server().filter(its -> its.impairedUntil() > since).isPresent();
     }
@@ -98,7 +98,7 @@ final class Symptoms {
         if (pod.isDeleted()) {
             return Optional.empty();
         }
-        if (pod.main.isDown()) {
+        if (pod.main.isDown() && pod.node.reachesApi()) {
             return Optional.of(Symptom.CRASH);
         }
         return pod.main.server().filter(server -> failsCheck(pod, server)).map(server -> Symptom.FAILED_CHECK);
