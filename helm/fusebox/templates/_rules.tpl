@@ -17,6 +17,10 @@
 - apiGroups: [policy]
   resources: [poddisruptionbudgets]
   verbs: [list]
+# The ports on which a failed pod serves, and whether it is the last ready endpoint of a Service.
+- apiGroups: [discovery.k8s.io]
+  resources: [endpointslices]
+  verbs: [list]
 # The replicas that a service wants. Only a list finds a workload that wants none.
 - apiGroups: [apps]
   resources: [statefulsets, deployments]
@@ -68,8 +72,8 @@
 - apiGroups: [""]
   resources: [pods]
   verbs: [delete]
-# Sets the condition DisruptionTarget for a deletion, and the phase Failed after a forced one. An admission policy
-# rejects any other change.
+# Marks a failed pod unready, sets the condition DisruptionTarget for a deletion, and the phase Failed after a forced one.
+# An admission policy rejects any other change.
 - apiGroups: [""]
   resources: [pods/status]
   verbs: [patch]

@@ -71,6 +71,8 @@ spec:
           valueFrom: {fieldRef: {fieldPath: metadata.name}}
         - name: POD_IP
           valueFrom: {fieldRef: {fieldPath: status.podIP}}
+        - name: NODE_NAME
+          valueFrom: {fieldRef: {fieldPath: spec.nodeName}}
         - name: FUSEBOX_LOG_FORMAT
           value: {{ .Values.logFormat }}
         {{- if ((.Values.resources).limits).memory }}

@@ -1,5 +1,8 @@
 package dev.fusebox.operator;
 
+import dev.fusebox.operator.kubernetes.requests.MarkRequests;
+import dev.fusebox.operator.worker.TcpPorts;
+import dev.fusebox.operator.worker.MarkWorker;
 import dev.fusebox.operator.connection.WatchMonitor;
 import dev.fusebox.operator.health.model.AgentPush;
 import dev.fusebox.operator.health.model.Moment;
@@ -232,6 +235,11 @@ public final class Main implements Callable<Integer> {
                                         new KubernetesApi(client, namespace, instance, candidacy::holdsLease),
                                         orders,
                                         moments)::run),
+                                new MarkWorker(
+                                        new MarkRequests(ApiRequests.of(client)),
+                                        new TcpPorts(),
+                                        System.getenv().getOrDefault("NODE_NAME", ""),
+                                        moments)::run,
                                 outputs(
                                         new KubernetesApi(client, namespace, instance, candidacy::holdsLease),
                                         monitoring,

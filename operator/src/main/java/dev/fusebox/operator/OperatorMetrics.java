@@ -114,6 +114,10 @@ final class OperatorMetrics implements AutoCloseable {
     void count(HealthEvent event) {
         if (event instanceof HealthEvent.ActionTaken taken) {
             actions.labelValues(taken.action().name(), taken.result()).inc();
+        } else if (event instanceof HealthEvent.LeftServices left) {
+            actions.labelValues(left.mark().name(), "Done").inc();
+        } else if (event instanceof HealthEvent.BackInServices back) {
+            actions.labelValues(back.mark().name(), "Undone").inc();
         } else if (event instanceof HealthEvent.ActionSkipped skipped) {
             blocked.labelValues(skipped.reason()).inc();
         }

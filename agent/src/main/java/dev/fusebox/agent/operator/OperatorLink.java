@@ -288,7 +288,12 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
             case OperatorCodec.Advised advised -> pod.advise(advised.advice());
             case OperatorCodec.ReadinessSet set -> pod.readinessRule(set.rule());
             case OperatorCodec.WatchCases watching -> pod.watch(watching.subjects());
-            case OperatorCodec.Acknowledged acknowledged -> acks.acknowledged();
+            case OperatorCodec.Acknowledged acknowledged -> {
+                acks.acknowledged();
+                if (acknowledged.asksForSummary()) {
+                    idle();
+                }
+            }
             case OperatorCodec.ContactConfirmed one -> pod.contactConfirmed(one.groupEpoch(), one.sentNanos());
             case OperatorCodec.ExitAnswersOffered offer -> {
                 answersExits = true;

@@ -75,7 +75,7 @@ public final class OperatorCodec {
     public record Refused(String reason, String leaderAddress, int retryAfterMilliseconds) implements Command {}
 
     /** The operator has received the hello, the report of a burn, or a request for contact. */
-    public record Acknowledged() implements Command {}
+    public record Acknowledged(boolean asksForSummary) implements Command {}
 
     /** The leader confirms the contact that the agent asked for at that time. */
     public record ContactConfirmed(GroupEpoch groupEpoch, long sentNanos) implements Command {}
@@ -121,7 +121,7 @@ public final class OperatorCodec {
                         case BARRIER -> atBarrier(wire.getBarrier());
                         case ADVICE -> advised(wire.getAdvice());
                         case READINESS -> readiness(wire.getReadiness());
-                        case ACK -> new Acknowledged();
+                        case ACK -> new Acknowledged(wire.getAck().getAsksForSummary());
                         case CONTACT ->
                             new ContactConfirmed(
                                     GroupCodec.decode(wire.getContact().getGroupEpoch()),

@@ -34,6 +34,8 @@ public final class RemediationSpec {
 
     @Default("\"Restart\"")
     @JsonPropertyDescription("The repair of a failed pod, unless replace takes its place."
+            + " Each but None first takes a pod of a StatefulSet, Deployment or DaemonSet out of its Services."
+            + " MarkUnready does only that, also for the pods of other operators."
             + " Restart restarts its containers in place (see fate for side"
             + " effects), and falls back to Evict if the agent does not answer, the node's Lease is stale, the agent's"
             + " container has no restart rule, the node has one of nodeConditions, or a device of the pod is"
@@ -41,7 +43,7 @@ public final class RemediationSpec {
     public PodAction podAction = PodAction.Restart;
 
     @JsonPropertyDescription(
-            "If true, a pod that terminates on a dead node is deleted by force, so that its controller replaces it. The peers must confirm the failure, which takes a group of more than two pods, and the fence time must pass. For clusters without fencing: if the node is only cut off, the program can then run twice, in some cases even under fusebox-run. Has no effect with podAction None. Off if absent.")
+            "If true, a pod that terminates on a dead node is deleted by force, so that its controller replaces it. The peers must confirm the failure, which takes a group of more than two pods, and the fence time must pass. For clusters without fencing: if the node is only cut off, the program can then run twice, in some cases even under fusebox-run. Has no effect with podAction None or MarkUnready. Off if absent.")
     public Boolean forceDelete;
 
     @JsonPropertyDescription("If true, a DistributedJob under fusebox-run, or a ModelReplica of a LeaderWorkerSet, gets"
@@ -156,6 +158,7 @@ public final class RemediationSpec {
     /** What may be done to a pod. */
     public enum PodAction {
         None,
+        MarkUnready,
         Restart,
         Evict,
         Delete

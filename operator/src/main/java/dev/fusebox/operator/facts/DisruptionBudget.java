@@ -7,6 +7,7 @@ import java.util.List;
  *
  * @param selector selects all pods if it is empty
  * @param allowsDisruption whether it would let a ready pod go now
+ * @param hasEnoughReady whether as many pods are ready as it demands
  * @param broken whether Kubernetes cannot count its pods, as for maxUnavailable under a Job
  * @param releasesUnready whether it has {@code unhealthyPodEvictionPolicy: AlwaysAllow}
  */
@@ -16,6 +17,7 @@ public record DisruptionBudget(
         int desiredHealthy,
         int expectedPods,
         boolean allowsDisruption,
+        boolean hasEnoughReady,
         boolean broken,
         boolean releasesUnready) {
 

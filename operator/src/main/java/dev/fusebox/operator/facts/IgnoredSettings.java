@@ -45,6 +45,7 @@ public record IgnoredSettings(Cause cause, List<String> settings) {
 
     private static List<String> ofPodAction(RemediationPolicy policy) {
         List<String> found = new ArrayList<>();
+        addIf(policy.podAction() == PodAction.MARK_UNREADY, "podAction MarkUnready", found);
         addIf(policy.podAction() == PodAction.EVICT, "podAction Evict", found);
         addIf(policy.podAction() == PodAction.DELETE, "podAction Delete", found);
         addIf(policy.forceDelete(), "forceDelete", found);

@@ -1,5 +1,6 @@
 package dev.fusebox.operator.facts;
 
+import java.util.Set;
 import java.util.Map;
 
 /**
@@ -23,6 +24,11 @@ public record Owner(String apiVersion, String kind, String name, String uid) {
     /** Returns whether the owner restarts its pods as a group by itself. It does not notice a dead node. */
     public boolean restartsItsOwnGroup() {
         return isLeaderWorkerSet() || (kind.equals("JobSet") && apiVersion.startsWith("jobset.x-k8s.io/"));
+    }
+
+    /** Returns whether the owner is a StatefulSet, Deployment or DaemonSet of Kubernetes itself. */
+    public boolean runsServers() {
+        return apiVersion.equals("apps/v1") && Set.of("StatefulSet", "Deployment", "DaemonSet").contains(kind);
     }
 
     boolean isLeaderWorkerSet() {

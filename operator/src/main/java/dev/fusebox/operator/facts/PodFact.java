@@ -17,13 +17,14 @@ import java.util.stream.Stream;
  * @param evicted whether it is deleted through the Eviction API, as in a node drain
  * @param finished whether all containers except sidecars have ended and none will restart
  * @param running whether its containers have been started
- * @param ready its condition Ready, apart from the agent's readiness probe
+ * @param ready its condition Ready, apart from the agent's readiness probe and the mark
  * @param containers the state of its containers
  * @param command the state of the container that runs its command
  * @param owner the controller that replaces it
  * @param excluded whether it opted out of remediation
  * @param restartsInPlace whether its spec has the rule by which the agent restarts all containers
  * @param diagnoses problems with its set-up
+ * @param mark present while Fusebox keeps it out of its Services
  */
 public record PodFact(
         String uid,
@@ -47,7 +48,8 @@ public record PodFact(
         boolean excluded,
         boolean restartsInPlace,
         Scheduling scheduling,
-        List<PodDiagnosis> diagnoses) {
+        List<PodDiagnosis> diagnoses,
+        Optional<UnreadyMark> mark) {
     /**
      * The state of a pod's containers.
      *
@@ -155,7 +157,8 @@ public record PodFact(
                 excluded || itsCommand.aside(),
                 restartsInPlace,
                 scheduling,
-                problems);
+                problems,
+                mark);
     }
 
     /** Returns a pod with the same spec that runs and is ready. */
@@ -182,7 +185,8 @@ public record PodFact(
                 excluded,
                 restartsInPlace,
                 scheduling,
-                List.of());
+                List.of(),
+                Optional.empty());
     }
 
     /** Returns what is remembered of a pod that no longer exists. */
@@ -193,6 +197,11 @@ public record PodFact(
     /** Returns whether the pod is neither terminating nor finished. */
     public boolean live() {
         return !ending && !finished;
+    }
+
+    /** Returns whether the pod would get a Service's traffic if it had no mark. */
+    public boolean isReadyByItself() {
+        return live() && running && containers.start().ready();
     }
 
     /** Returns whether the pod has ended because its command needs an agent that it lacks. */

@@ -9,7 +9,7 @@ import java.util.Set;
  *
  * @param mode whether repairs are off, only reported, or carried out
  * @param podAction the action allowed on a pod
- * @param forceDelete whether a pod that terminates on a dead node may be deleted by force; never with podAction NONE
+ * @param forceDelete whether a pod that terminates on a dead node may be deleted by force; never with podAction NONE or MARK_UNREADY
  * @param replace whether the recovery table replaces lost pods and leaves bad nodes, whatever nodeAction says
  * @param maxSecondsWithoutProgress how long a job that has worked may keep failing without progress, in every mode
  * @param patienceSeconds how long the kubelet gets to recover a pod first
@@ -71,7 +71,7 @@ public record RemediationPolicy(
             Unattended.NOT_ASKED);
 
     public RemediationPolicy {
-        forceDelete = forceDelete && podAction != PodAction.NONE;
+        forceDelete = forceDelete && podAction != PodAction.NONE && podAction != PodAction.MARK_UNREADY;
         pauseRequests = List.copyOf(pauseRequests);
     }
 
@@ -132,6 +132,7 @@ public record RemediationPolicy(
     /** What may be done to a pod. */
     public enum PodAction {
         NONE,
+        MARK_UNREADY,
         RESTART,
         EVICT,
         DELETE

@@ -1,5 +1,7 @@
 package dev.fusebox.operator.hub;
 
+import dev.fusebox.operator.facts.RemediationPolicy;
+import dev.fusebox.operator.repair.MarkPlanner;
 import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.operator.facts.NodeFact;
 import dev.fusebox.operator.facts.PodFact;
@@ -64,6 +66,7 @@ public final class Hub {
     private final AgentReports reports;
     private final RunAdvisor advisor;
     private final RepairPlanner planner;
+    private final MarkPlanner marks;
     private final SizeLimits sizeLimits = new SizeLimits();
     private final FailureHistory history = new FailureHistory();
     private final Forecasts forecasts;
@@ -79,8 +82,8 @@ public final class Hub {
     /** Whether a group has a case, or has never been judged. */
     private boolean reviewWanted;
 
-    /** Whether a job has ended since the last review, so that the next job need not wait for the schedule. */
-    private boolean taskEnded;
+    /** Whether a task has ended or a member has failed since the last review, so that the next must not wait. */
+    private boolean reviewDue;
 
     private volatile long tickAtNanos;
     private volatile boolean leading;
@@ -100,6 +103,8 @@ public final class Hub {
         this.reports = new AgentReports(agentStates, facts, groups, exits, effects);
         this.advisor = new RunAdvisor(agentStates, facts, groups, effects);
         this.planner = new RepairPlanner(facts, agentStates, grants, this::emit);
+        this.marks = new MarkPlanner(
+                grants, this::emit, push -> send(List.of(push)), task -> effects.accept(new HubEffect.RunMark(task)));
         this.forecasts = new Forecasts(facts, agentStates, grants, planner);
     }
 
@@ -120,8 +125,12 @@ public final class Hub {
                 history.roleChanged();
             }
             case HubInput.TaskEnded(Task task, Result result) -> {
-                taskEnded = true;
+                reviewDue = true;
                 planner.ended(task, result, now);
+            }
+            case HubInput.MarkEnded ended -> {
+                reviewDue = true;
+                marks.ended(ended.task(), ended.result(), now);
             }
         }
     }
@@ -452,16 +461,17 @@ public final class Hub {
 
     /** Judges all cases, and begins the next job. */
     private void review() {
-        if (!taskEnded && !schedule.judges(reviewWanted, groups.podCount())) {
+        if (!reviewDue && !marks.isUrgent(facts, now) && !schedule.judges(reviewWanted, groups.podCount())) {
             return;
         }
-        taskEnded = false;
+        reviewDue = false;
         groups.markOldOrders(now.nanos());
         evaluateDirty();
         Map<String, RepairPlanner.Group> all = new LinkedHashMap<>();
         groups.all().forEach(group -> group.forReview(facts)
                 .ifPresent(one -> all.put(one.state().key(), one)));
         Optional<Task> task = planner.review(all, loopLag.worst(now.nanos()) >= LATE_NANOS, now);
+        marks.review(all.values(), planner.cluster());
         reviewWanted = all.values().stream().anyMatch(one -> !one.planner().isIdle());
         all.forEach((key, one) -> {
             ManagedGroup group = groups.get(key).orElseThrow();
@@ -491,6 +501,7 @@ public final class Hub {
     }
 
     private void emit(GroupSpec group, HealthEvent event) {
+        reviewDue |= event instanceof HealthEvent.Failed && group.remediation().mode() != RemediationPolicy.Mode.OBSERVE && !group.isJob();
         effects.accept(new HubEffect.Emit(group, event));
     }
 }

@@ -1,5 +1,6 @@
 package dev.fusebox.operator.hub;
 
+import dev.fusebox.operator.repair.MarkTask;
 import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.facts.RankReport;
@@ -26,6 +27,9 @@ public sealed interface HubEffect {
 
     /** Run a task on the worker. No other task comes before {@link HubInput.TaskEnded}. */
     record RunTask(Task task) implements HubEffect {}
+
+    /** Run a task on a pod's mark, beside all other tasks. It ends with {@link HubInput.MarkEnded}. */
+    record RunMark(MarkTask task) implements HubEffect {}
 
     /** Pass an agent's answer to the task that sent the order. */
     record OrderAnswered(String uid, OrderResult result) implements HubEffect {}

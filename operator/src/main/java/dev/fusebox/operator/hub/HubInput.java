@@ -1,5 +1,7 @@
 package dev.fusebox.operator.hub;
 
+import dev.fusebox.operator.repair.MarkResult;
+import dev.fusebox.operator.repair.MarkTask;
 import dev.fusebox.operator.facts.DisruptionBudget;
 import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.operator.facts.NodeFact;
@@ -26,6 +28,9 @@ public sealed interface HubInput {
 
     /** The worker has ended the task of the last {@link HubEffect.RunTask}. */
     record TaskEnded(Task task, Result result) implements HubInput {}
+
+    /** The task of a {@link HubEffect.RunMark} has ended. */
+    record MarkEnded(MarkTask task, MarkResult result) implements HubInput {}
 
     /** A fact about a FailureGroup. */
     sealed interface OfGroup extends HubInput {}

@@ -97,7 +97,7 @@ final class AgentSendQueue {
             case REFUSAL -> "refusal";
             case RESTART -> "restart/" + message.getRestart().getId();
             case CASES -> "cases";
-            case ACK -> "ack";
+            case ACK -> "ack/" + message.getAck().getAsksForSummary();
             case EXIT_ANSWER_OFFER -> "offer";
             case EXIT_ANSWER -> "exit";
             case ROSTER_DIFF -> throw new IllegalArgumentException("only whole rosters can be queued");

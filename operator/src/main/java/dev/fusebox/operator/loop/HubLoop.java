@@ -1,5 +1,7 @@
 package dev.fusebox.operator.loop;
 
+import dev.fusebox.operator.repair.MarkResult;
+import dev.fusebox.operator.repair.MarkTask;
 import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.operator.health.model.AgentPush;
 import dev.fusebox.operator.health.model.HealthEvent;
@@ -37,6 +39,7 @@ public final class HubLoop implements AgentListener, AutoCloseable {
     private final Hub hub;
     private final PendingOrders orders;
     private final Function<Task, Result> worker;
+    private final Function<MarkTask, MarkResult> markWorker;
     private final Thread thread;
     private volatile long lastTurnNanos;
 
@@ -59,9 +62,17 @@ public final class HubLoop implements AgentListener, AutoCloseable {
         }
     }
 
-    /** Starts the loop. {@code workers} creates the worker, given the way to send orders. */
+    /** Starts the loop of an operator whose pods have no Services. */
     public HubLoop(
             Grants grants, Supplier<Moment> clock, Function<Orders, Function<Task, Result>> workers, Outputs outputs) {
+        this(grants, clock, workers, task -> MarkResult.NO_SERVICE, outputs);
+    }
+
+    /** Starts the loop. {@code workers} creates the worker, given the way to send orders. */
+    public HubLoop(
+            Grants grants, Supplier<Moment> clock, Function<Orders, Function<Task, Result>> workers,
+            Function<MarkTask, MarkResult> markWorker, Outputs outputs) {
+        this.markWorker = markWorker;
         this.clock = clock;
         this.outputs = outputs;
         this.hub = new Hub(grants, clock.get(), this::execute);
@@ -154,7 +165,9 @@ public final class HubLoop implements AgentListener, AutoCloseable {
             case HubEffect.RankReported reported -> outputs.ranks().accept(reported);
             case HubEffect.OrderAnswered answer -> orders.result(answer.uid(), answer.result());
             case HubEffect.RunTask(Task task) ->
-                Thread.ofVirtual().name("remediation").start(() -> submit(new HubInput.TaskEnded(task, runTask(task))));
+                Thread.ofVirtual().name("remediation").start(() -> submit(new HubInput.TaskEnded(task, runTask(worker, task, Result.blocked(Reason.READ_NOT_FRESH)))));
+            case HubEffect.RunMark(MarkTask task) ->
+                Thread.ofVirtual().name("mark").start(() -> submit(new HubInput.MarkEnded(task, runTask(markWorker, task, MarkResult.NOT_FRESH))));
             case HubEffect.Defect defect ->
                 LOG.error(
                         "internal error: the operator skips one step and continues; please report this",
@@ -162,12 +175,12 @@ public final class HubLoop implements AgentListener, AutoCloseable {
         }
     }
 
-    private Result runTask(Task task) {
+    private static <T, R> R runTask(Function<T, R> worker, T task, R afterDefect) {
         try {
             return worker.apply(task);
         } catch (RuntimeException defect) {
             LOG.error("internal error in {}: the operator checks this repair again; please report this", task, defect);
-            return Result.blocked(Reason.READ_NOT_FRESH);
+            return afterDefect;
         }
     }
 }

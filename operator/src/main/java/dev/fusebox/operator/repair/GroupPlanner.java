@@ -67,6 +67,7 @@ public final class GroupPlanner {
     private final Map<String, List<String>> probers = new TreeMap<>();
     private final MemberViews views = new MemberViews();
     private final SilentPods silent = new SilentPods();
+    private SuspectEvidence lastFound = SuspectEvidence.NONE;
     /**
      * The replacement of a pod that was ordered after the job's program failed, if the last review found it refused.
      */
@@ -167,6 +168,7 @@ public final class GroupPlanner {
         failures.keySet().retainAll(unwell);
         silent.update(group, pods, suspects, history, cluster);
         suspects.replaceAll((pod, evidence) -> evidence.with(silent.of(pod, group, cluster)));
+        lastFound = suspects.isEmpty() ? SuspectEvidence.NONE : new SuspectEvidence(suspects, found.others);
         Limits limits = limits(group, suspects, found, cluster);
         if (failures.isEmpty() && silent.isEmpty()) {
             largestSize = 0;
@@ -313,6 +315,10 @@ public final class GroupPlanner {
                     uid, incident, planned.action().name(), result.outcome(), now.wall(), note);
             done = Stream.concat(Stream.of(last), done.stream()).limit(MAX_DONE).toList();
         }
+    }
+
+    SuspectEvidence suspects() {
+        return lastFound;
     }
 
     Optional<RepairHistory> history() {

@@ -124,7 +124,7 @@ final class MissingRights {
         return wanted(spec)
                 .filter(ask -> isMissing(ask, spec))
                 .flatMap(ask -> switch (ask.resource()) {
-                    case "pods/eviction" -> Stream.of(Action.Kind.EVICT);
+                    case "pods/eviction" -> Stream.of(Action.Kind.MARK_UNREADY, Action.Kind.EVICT);
                     case "pods" -> Stream.of(Action.Kind.DELETE, Action.Kind.FORCE_DELETE);
                     default -> Stream.of(Action.Kind.onNodes(spec));
                 })

@@ -277,6 +277,11 @@ public final class RepairPlanner {
                 RepairStalls.of(group, shown.decisions(), view).with(Stalls.Source.RIGHTS, () -> rights.stall(spec)));
     }
 
+    /** Returns what the last review knew about the cluster. */
+    public ClusterView cluster() {
+        return cluster.orElseThrow();
+    }
+
     /** Returns the actions for which the operator lacks a right in that group. */
     public Set<Action.Kind> forbidden(GroupSpec spec) {
         return rights.forbidden(spec);

@@ -13,6 +13,7 @@ public record Action(Kind kind, String object, String uid, String node) {
     /** The values of podAction and nodeAction, and the action of forceDelete. */
     public enum Kind {
         NONE,
+        MARK_UNREADY,
         RESTART,
         EVICT,
         DELETE,

@@ -43,7 +43,9 @@ public record Grants(
      */
     public static boolean needsEviction(GroupSpec spec, boolean withFallback) {
         RemediationPolicy policy = spec.remediation();
-        return policy.podAction() == PodAction.EVICT
+        // The chart gives the right to mark a pod together with that to evict it.
+        return policy.podAction() == PodAction.MARK_UNREADY
+                || policy.podAction() == PodAction.EVICT
                 || (policy.podAction() == PodAction.RESTART && withFallback)
                 || policy.replace()
                 || spec.fate() == Fate.RESTART_PODS;
@@ -64,7 +66,7 @@ public record Grants(
         return spec.remediation().mode() == RemediationPolicy.Mode.ENFORCE
                 && switch (kind) {
                     case NONE, RESTART -> false;
-                    case EVICT, FORCE_DELETE -> !podActions && !isUnattended(spec);
+                    case MARK_UNREADY, EVICT, FORCE_DELETE -> !podActions && !isUnattended(spec);
                     case DELETE -> !podActions;
                     case TAINT -> !nodeActions && !isUnattended(spec);
                     case CORDON, REMEDIATION_TEMPLATE -> !nodeActions;

@@ -69,6 +69,10 @@ public enum Reason {
             "the pod may only be slow, and another member is starting or away, so Fusebox waits up to ten minutes"),
     NEEDED_FOR_QUORUM(
             "the pod is slow but answers, and no majority is healthy without it, so it stays; check its load"),
+    NO_SECOND_WITNESS(
+            "the operator cannot confirm the pod's silence, so it waits for the node's Lease; let it reach the pods' ports"),
+    TOO_MANY_MARKS("maxUnhealthy pods are out of their Services already, so this one stays in them"),
+    LAST_ENDPOINT("the pod is the last ready endpoint of a Service, so it stays in its Services"),
     NOT_LEADING("another replica of the operator leads now, and decides again"),
     READ_NOT_FRESH("a request failed or its object changed meanwhile, so Fusebox tries again"),
     NODE_LEASE_HELD_BY_OTHER("another operator repairs the node, so Fusebox waits until it has finished"),

@@ -1,5 +1,6 @@
 package dev.fusebox.operator.rules;
 
+import dev.fusebox.operator.facts.RemediationPolicy;
 import dev.fusebox.operator.facts.ConditionStatus;
 import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.operator.facts.NodeFact;
@@ -98,7 +99,10 @@ public record RepairSituation(
         if (isForced()) {
             return new Action(Action.Kind.FORCE_DELETE, pod.name(), pod.uid(), pod.node());
         }
-        Action.Kind kind = Action.Kind.valueOf(policy().podAction().name());
+        // The mark has rules of its own, in MarkSituation.
+        Action.Kind kind = policy().podAction() == RemediationPolicy.PodAction.MARK_UNREADY
+                ? Action.Kind.NONE
+                : Action.Kind.valueOf(policy().podAction().name());
         // The agent only ends the containers. A silent kubelet would not start them again.
         boolean inPlace = pod.restartsInPlace()
                 && evidence.detachedSeconds().isEmpty()

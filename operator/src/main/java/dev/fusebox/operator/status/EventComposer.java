@@ -52,6 +52,19 @@ public final class EventComposer {
                         what(k.action()) + " is blocked (" + k.reason() + ")" + because(k.detail()));
             case HealthEvent.DryRun d ->
                 new GroupEvent(false, "DryRunAction", what(d.action()) + " would be carried out in mode Enforce.");
+            case HealthEvent.LeftServices left ->
+                new GroupEvent(
+                        true,
+                        "PodLeftServices",
+                        "Pod " + left.mark().object() + " is marked unready, so its Services send it no new connections"
+                                + because(left.why()) + " It returns when it has recovered.",
+                        pod(left.mark()));
+            case HealthEvent.BackInServices back ->
+                new GroupEvent(
+                        false,
+                        "PodBackInServices",
+                        "Pod " + back.mark().object() + " is back in its Services after " + back.seconds() + " s.",
+                        pod(back.mark()));
             case HealthEvent.NodeCordoned n ->
                 node(true, "NodeCordoned", n.node(), n.nodeUid(), " is closed to new pods" + because(n.why()));
             case HealthEvent.NodeUncordoned n ->

@@ -1,5 +1,6 @@
 package dev.fusebox.operator.worker;
 
+import dev.fusebox.operator.facts.ConditionStatus;
 import dev.fusebox.operator.facts.DisruptionBudget;
 import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.operator.facts.NodeFact;
@@ -35,6 +36,9 @@ import org.slf4j.LoggerFactory;
 public record RepairWorker(KubernetesApi api, Orders orders, Supplier<Moment> clock) {
     /** The evidence of an older plan is out of date, so its request is not sent. */
     public static final int PLAN_SECONDS = 10;
+
+    /** The time in which a budget's controller sees a mark, whose own time has whole seconds. */
+    private static final int BUDGET_LAG_SECONDS = 2;
 
     private static final Logger LOG = LoggerFactory.getLogger(RepairWorker.class);
 
@@ -108,9 +112,7 @@ public record RepairWorker(KubernetesApi api, Orders orders, Supplier<Moment> cl
             require(!(isDryRun(plan) ? pinned.found().orElse(false) : found(pinned)), Reason.VOLUME_PINS_POD);
         }
         rehearse(plan, node, version);
-        if (action.kind() == Action.Kind.RESTART && subject.containers().start().ready()) {
-            requireBudget(subject);
-        }
+        requireBudget(action.kind(), subject, node.found());
         // The group is read last, so that only the record comes between the owner's wish and the effect.
         Read<GroupNow> group = api.group(plan.spec().key());
         Situation now = plan.reread(
@@ -166,13 +168,27 @@ public record RepairWorker(KubernetesApi api, Orders orders, Supplier<Moment> cl
         }
     }
 
-    /** Kubernetes asks no budget about a restart in place. A pod that is not ready takes nothing from one. */
-    private void requireBudget(PodFact pod) throws Blocked {
-        List<DisruptionBudget> budgets =
-                api.budgets(pod.namespace()).orElseThrow(() -> new Blocked(Reason.READ_NOT_FRESH));
+    /**
+     * Asks the budgets where Kubernetes does not: about a restart in place, and about the eviction of a pod that only
+     * Fusebox's mark makes unready. A pod that is not ready by itself takes nothing from a budget.
+     */
+    private void requireBudget(Action.Kind kind, PodFact pod, Optional<NodeFact> node) throws Blocked {
+        boolean onReadyNode = node.filter(its -> its.ready() == ConditionStatus.TRUE).isPresent();
+        boolean asks = pod.mark().isPresent()
+                ? onReadyNode && (kind == Action.Kind.RESTART || kind == Action.Kind.EVICT)
+                : kind == Action.Kind.RESTART;
+        if (!asks || !pod.containers().start().ready()) {
+            return;
+        }
+        List<DisruptionBudget> budgets = api.budgets(pod.namespace()).orElseThrow(() -> new Blocked(Reason.READ_NOT_FRESH)).stream()
+                .filter(budget -> budget.selects(pod))
+                .toList();
+        // A budget has taken a marked pod off its count already, unless the mark is too new for its controller.
         require(
-                budgets.stream().filter(budget -> budget.selects(pod)).allMatch(DisruptionBudget::allowsDisruption),
+                budgets.stream().allMatch(pod.mark().isPresent() ? DisruptionBudget::hasEnoughReady : DisruptionBudget::allowsDisruption),
                 Reason.PDB_BLOCKED);
+        Instant counted = pod.mark().map(mark -> mark.since().plusSeconds(BUDGET_LAG_SECONDS)).orElse(Instant.MIN);
+        require(budgets.isEmpty() || !clock.get().wall().isBefore(counted), Reason.READ_NOT_FRESH);
     }
 
     private Result order(Situation now) {

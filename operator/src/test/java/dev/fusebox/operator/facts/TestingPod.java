@@ -1,5 +1,6 @@
 package dev.fusebox.operator.facts;
 
+import java.util.Optional;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -27,6 +28,7 @@ public final class TestingPod {
     private boolean excluded;
     private boolean restartsInPlace = true;
     private Scheduling scheduling = Scheduling.PLAIN;
+    private Optional<UnreadyMark> mark = Optional.empty();
 
     public TestingPod(String uid) {
         this.uid = uid;
@@ -166,6 +168,11 @@ public final class TestingPod {
         return this;
     }
 
+    public TestingPod marked(UnreadyMark its) {
+        mark = Optional.of(its);
+        return this;
+    }
+
     public PodFact fact() {
         return new PodFact(
                 uid,
@@ -189,6 +196,7 @@ public final class TestingPod {
                 excluded,
                 restartsInPlace,
                 scheduling,
-                List.of());
+                List.of(),
+                mark);
     }
 }

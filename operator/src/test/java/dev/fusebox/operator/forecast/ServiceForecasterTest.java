@@ -156,7 +156,7 @@ class ServiceForecasterTest {
     void budgetThatDemandsAllPodsBlocksEvictionsAndMayHoldTheRestartOfAHungPod() {
         withPassedCheck();
         service.policy.mode(Mode.ENFORCE);
-        service.budgets = Optional.of(List.of(new DisruptionBudget("all", List.of(), 3, 3, false, false, false)));
+        service.budgets = Optional.of(List.of(new DisruptionBudget("all", List.of(), 3, 3, false, true, false, false)));
         assertThat(outcomes()).startsWith(RESTART, UNKNOWN);
         assertBlocked(LOST_NODE, Reason.PDB_BLOCKED);
         assertThat(blocked()).isEmpty();

@@ -1,5 +1,6 @@
 package dev.fusebox.world.cluster;
 
+import dev.fusebox.operator.repair.MarkResult;
 import dev.fusebox.operator.health.model.AgentPush;
 import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.hub.Hub;
@@ -214,6 +215,7 @@ public final class Replica implements LeadershipListener {
             case HubEffect.RankReported reported -> informers.pods.reported(reported.uid(), reported.report());
             case HubEffect.OrderAnswered answer -> worker.onAnswer(answer.result());
             case HubEffect.RunTask(Task task) -> worker.start(task);
+            case HubEffect.RunMark mark -> inbox.add(new HubInput.MarkEnded(mark.task(), MarkResult.NO_SERVICE));
             case HubEffect.Defect defect -> throw defect.cause();
         }
     }

@@ -146,7 +146,7 @@ public final class SimGroup {
 
     /** Returns what the operator would read about that budget, which demands all pods. */
     HubInput.BudgetsRead budgets() {
-        DisruptionBudget all = new DisruptionBudget(name, List.of(), replicas, replicas, false, false, false);
+        DisruptionBudget all = new DisruptionBudget(name, List.of(), replicas, replicas, false, true, false, false);
         return new HubInput.BudgetsRead(
                 name + "/" + name,
                 world.api.model.stored(path).at("/metadata/uid").asText(),

@@ -79,12 +79,30 @@ public record RecoveryRecorder(
         if (!timeline.has(TimelineEvent.INTACT)) {
             timeline.watch(TimelineEvent.REPAIRED, () -> isRepaired(incident, remediation), nowNanos);
         }
+        observeMarks(incident, now);
         timeline.watch(TimelineEvent.NEXT_EPOCH, () -> later, nowNanos);
         timeline.watch(TimelineEvent.INTACT, () -> intact, nowNanos);
         // An agent counts a first step only in an intact epoch, so the epoch was intact by then, even if the operator
         // heard of that later.
         timeline.noLaterThan(TimelineEvent.INTACT, TimelineEvent.FIRST_STEP);
         timeline.watch(TimelineEvent.COMMANDS_STARTED, () -> intact && haveCommandsStarted(now), nowNanos);
+    }
+
+    /** A live kubelet undoes the mark every ten seconds, so a return counts only until the mark is renewed. */
+    private static void observeMarks(OpenIncident incident, Evaluation now) {
+        Timeline timeline = incident.timeline;
+        List<PodFact> failed = incident.explanation.cause().getSubjectsList().stream()
+                .flatMap(uid -> Stream.ofNullable(now.byUid().get(uid)))
+                .toList();
+        boolean marked = failed.stream().anyMatch(pod -> pod.mark().isPresent());
+        timeline.watch(TimelineEvent.LEFT_SERVICES, () -> marked, now.nowNanos());
+        if (marked) {
+            timeline.remove(TimelineEvent.BACK_IN_SERVICES);
+        }
+        if (timeline.has(TimelineEvent.LEFT_SERVICES)) {
+            boolean back = !marked && !failed.isEmpty() && failed.stream().allMatch(PodFact::isReadyByItself);
+            timeline.watch(TimelineEvent.BACK_IN_SERVICES, () -> back, now.nowNanos());
+        }
     }
 
     private static boolean isRepaired(OpenIncident incident, RemediationView remediation) {

@@ -23,10 +23,14 @@ public enum TimelineEvent {
     LAST_NOTIFIED,
     /** The operator learnt that the epoch had ended. */
     RECORDED,
+    /** The failed pod was marked unready, and so left its Services. */
+    LEFT_SERVICES,
     /** The commands in the surviving pods had ended. */
     COMMANDS_ENDED,
     /** The operator had carried out a repair, such as an eviction. */
     REPAIRED,
+    /** The pod that had left its Services was ready again. */
+    BACK_IN_SERVICES,
     /** The next epoch began to form. */
     NEXT_EPOCH,
     /** All members had joined the new epoch. */

@@ -74,6 +74,16 @@ public sealed interface HealthEvent {
      */
     record NodeCordoned(String node, String nodeUid, String why) implements HealthEvent {}
 
+    /**
+     * Fusebox has marked a failed pod unready, and so taken it out of its Services.
+     *
+     * @param why the reason, for display
+     */
+    record LeftServices(Action mark, String why) implements HealthEvent {}
+
+    /** A pod that Fusebox had marked unready serves again, after that many seconds. */
+    record BackInServices(Action mark, long seconds) implements HealthEvent {}
+
     /** Fusebox removed its own cordon or taint. */
     record NodeUncordoned(String node, String nodeUid, String why) implements HealthEvent {}
 

@@ -36,7 +36,8 @@ public final class PodReader {
     private PodReader() {}
 
     /** Returns the fields of the pod that the operator uses. */
-    public static PodFact fact(Pod pod) {
+    public static PodFact fact(Pod stored) {
+        Pod pod = MarkReader.withoutMark(stored);
         ObjectMeta metadata = pod.getMetadata();
         Optional<PodStatus> status = Optional.ofNullable(pod.getStatus());
         Optional<Container> agent = Stream.concat(
@@ -69,7 +70,8 @@ public final class PodReader {
                 LabelsAndAnnotations.excluded(metadata),
                 agent.filter(PodReader::restartsInPlace).isPresent(),
                 SchedulingReader.read(pod),
-                PodDiagnoses.of(pod, agent));
+                PodDiagnoses.of(pod, agent),
+                MarkReader.mark(stored));
     }
 
     /** Returns the pod as an operator that issues certificates sees it: an agent that cannot get one is at fault. */

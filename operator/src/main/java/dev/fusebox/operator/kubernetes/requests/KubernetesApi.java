@@ -134,7 +134,7 @@ public final class KubernetesApi {
     public Answer delete(String ns, String pod, String uid, String resourceVersion) {
         String path = "/api/v1/namespaces/" + ns + "/pods/" + pod;
         Reply marked = patchStatus(
-                path, preconditions(uid, resourceVersion), Map.of("conditions", List.of(disruptionTarget())));
+                requests, path, preconditions(uid, resourceVersion), Map.of("conditions", List.of(disruptionTarget())));
         if (!marked.good()) {
             return marked.answer();
         }
@@ -155,12 +155,12 @@ public final class KubernetesApi {
             return deleted.answer();
         }
         Map<String, Object> failed = Map.of("phase", "Failed", "conditions", List.of(disruptionTarget()));
-        Answer marked = patchStatus(path, preconditions(uid, version(deleted.body())), failed)
+        Answer marked = patchStatus(requests, path, preconditions(uid, version(deleted.body())), failed)
                 .answer();
         return marked == Answer.ABSENT ? Answer.DONE : marked;
     }
 
-    private Reply patchStatus(String podPath, Map<String, Object> preconditions, Map<String, Object> status) {
+    static Reply patchStatus(ApiRequests requests, String podPath, Map<String, Object> preconditions, Map<String, Object> status) {
         return requests.patch(
                 podPath + "/status?fieldManager=" + FIELD_MANAGER,
                 "application/strategic-merge-patch+json",
@@ -378,7 +378,7 @@ public final class KubernetesApi {
                 : new Read.Unknown<>("GET " + path + ": " + (reply.code() == 0 ? "no answer" : reply.code()));
     }
 
-    private static Map<String, Object> preconditions(String uid, String resourceVersion) {
+    static Map<String, Object> preconditions(String uid, String resourceVersion) {
         return Map.of("uid", uid, "resourceVersion", resourceVersion);
     }
 
@@ -395,7 +395,7 @@ public final class KubernetesApi {
         return object.at("/metadata/resourceVersion").asText();
     }
 
-    private static <T> T convert(JsonNode body, Class<T> type) {
+    static <T> T convert(JsonNode body, Class<T> type) {
         try {
             return Serialization.jsonMapper().treeToValue(body, type);
         } catch (JsonProcessingException damaged) {

@@ -181,7 +181,8 @@ final class TestingOperator implements AutoCloseable {
                 false,
                 false,
                 Scheduling.PLAIN,
-                List.of());
+                List.of(),
+                Optional.empty());
     }
 
     @Override

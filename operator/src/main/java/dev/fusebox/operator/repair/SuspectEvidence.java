@@ -1,0 +1,16 @@
+package dev.fusebox.operator.repair;
+
+import dev.fusebox.operator.facts.PodFact;
+import java.util.Map;
+import java.util.List;
+import dev.fusebox.operator.rules.Evidence;
+
+/**
+ * What the last review of a group has found, for the {@link MarkPlanner}.
+ *
+ * @param evidence about each member that may have failed
+ * @param others the running members that reach their peers, as far as the operator knows
+ */
+record SuspectEvidence(Map<PodFact, Evidence> evidence, List<PodFact> others) {
+    static final SuspectEvidence NONE = new SuspectEvidence(Map.of(), List.of());
+}
