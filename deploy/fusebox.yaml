@@ -735,7 +735,7 @@ spec:
                       pods, and the fence time must pass. For clusters without fencing:
                       if the node is only cut off, the program can then run twice,
                       in some cases even under fusebox-run. Has no effect with podAction
-                      None. Off if absent.'
+                      None or MarkUnready. Off if absent.'
                     type: boolean
                   healthyDelaySeconds:
                     default: 30
@@ -844,15 +844,19 @@ spec:
                     type: integer
                   podAction:
                     description: The repair of a failed pod, unless replace takes
-                      its place. Restart restarts its containers in place (see fate
-                      for side effects), and falls back to Evict if the agent does
-                      not answer, the node's Lease is stale, the agent's container
-                      has no restart rule, the node has one of nodeConditions, or
-                      a device of the pod is unhealthy. Evict and the Restart of a
-                      ready pod respect PodDisruptionBudgets; Delete does not.
+                      its place. Each but None first takes a pod of a StatefulSet,
+                      Deployment or DaemonSet out of its Services. MarkUnready does
+                      only that, also for the pods of other operators. Restart restarts
+                      its containers in place (see fate for side effects), and falls
+                      back to Evict if the agent does not answer, the node's Lease
+                      is stale, the agent's container has no restart rule, the node
+                      has one of nodeConditions, or a device of the pod is unhealthy.
+                      Evict and the Restart of a ready pod respect PodDisruptionBudgets;
+                      Delete does not.
                     enum:
                     - Delete
                     - Evict
+                    - MarkUnready
                     - None
                     - Restart
                     type: string
@@ -1391,7 +1395,7 @@ spec:
                       pods, and the fence time must pass. For clusters without fencing:
                       if the node is only cut off, the program can then run twice,
                       in some cases even under fusebox-run. Has no effect with podAction
-                      None. Off if absent.'
+                      None or MarkUnready. Off if absent.'
                     type: boolean
                   healthyDelaySeconds:
                     default: 30
@@ -1517,15 +1521,19 @@ spec:
                   podAction:
                     default: Restart
                     description: The repair of a failed pod, unless replace takes
-                      its place. Restart restarts its containers in place (see fate
-                      for side effects), and falls back to Evict if the agent does
-                      not answer, the node's Lease is stale, the agent's container
-                      has no restart rule, the node has one of nodeConditions, or
-                      a device of the pod is unhealthy. Evict and the Restart of a
-                      ready pod respect PodDisruptionBudgets; Delete does not.
+                      its place. Each but None first takes a pod of a StatefulSet,
+                      Deployment or DaemonSet out of its Services. MarkUnready does
+                      only that, also for the pods of other operators. Restart restarts
+                      its containers in place (see fate for side effects), and falls
+                      back to Evict if the agent does not answer, the node's Lease
+                      is stale, the agent's container has no restart rule, the node
+                      has one of nodeConditions, or a device of the pod is unhealthy.
+                      Evict and the Restart of a ready pod respect PodDisruptionBudgets;
+                      Delete does not.
                     enum:
                     - Delete
                     - Evict
+                    - MarkUnready
                     - None
                     - Restart
                     type: string
@@ -2688,6 +2696,10 @@ rules:
 - apiGroups: [policy]
   resources: [poddisruptionbudgets]
   verbs: [list]
+# The ports on which a failed pod serves, and whether it is the last ready endpoint of a Service.
+- apiGroups: [discovery.k8s.io]
+  resources: [endpointslices]
+  verbs: [list]
 # The replicas that a service wants. Only a list finds a workload that wants none.
 - apiGroups: [apps]
   resources: [statefulsets, deployments]
@@ -3042,6 +3054,8 @@ spec:
           valueFrom: {fieldRef: {fieldPath: metadata.name}}
         - name: POD_IP
           valueFrom: {fieldRef: {fieldPath: status.podIP}}
+        - name: NODE_NAME
+          valueFrom: {fieldRef: {fieldPath: spec.nodeName}}
         - name: FUSEBOX_LOG_FORMAT
           value: plain
         # The heap grows with this limit.

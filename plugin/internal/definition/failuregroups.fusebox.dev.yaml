@@ -412,7 +412,7 @@ spec:
                       \ than two pods, and the fence time must pass. For clusters\
                       \ without fencing: if the node is only cut off, the program\
                       \ can then run twice, in some cases even under fusebox-run.\
-                      \ Has no effect with podAction None. Off if absent."
+                      \ Has no effect with podAction None or MarkUnready. Off if absent."
                     type: "boolean"
                   healthyDelaySeconds:
                     default: 30
@@ -539,15 +539,19 @@ spec:
                   podAction:
                     default: "Restart"
                     description: "The repair of a failed pod, unless replace takes\
-                      \ its place. Restart restarts its containers in place (see fate\
-                      \ for side effects), and falls back to Evict if the agent does\
-                      \ not answer, the node's Lease is stale, the agent's container\
-                      \ has no restart rule, the node has one of nodeConditions, or\
-                      \ a device of the pod is unhealthy. Evict and the Restart of\
-                      \ a ready pod respect PodDisruptionBudgets; Delete does not."
+                      \ its place. Each but None first takes a pod of a StatefulSet,\
+                      \ Deployment or DaemonSet out of its Services. MarkUnready does\
+                      \ only that, also for the pods of other operators. Restart restarts\
+                      \ its containers in place (see fate for side effects), and falls\
+                      \ back to Evict if the agent does not answer, the node's Lease\
+                      \ is stale, the agent's container has no restart rule, the node\
+                      \ has one of nodeConditions, or a device of the pod is unhealthy.\
+                      \ Evict and the Restart of a ready pod respect PodDisruptionBudgets;\
+                      \ Delete does not."
                     enum:
                     - "Delete"
                     - "Evict"
+                    - "MarkUnready"
                     - "None"
                     - "Restart"
                     type: "string"

@@ -43,6 +43,8 @@ var timelineLabels = map[string]string{
 	"FirstNotified":   "fuse burnt, first member notified",
 	"LastNotified":    "last surviving member notified",
 	"Recorded":        "the operator learnt of it",
+	"LeftServices":    "the pod left its Services",
+	"BackInServices":  "the pod is back in its Services",
 	"CommandsEnded":   "the survivors' commands have ended",
 	"Repaired":        "the repair ended",
 	"NextEpoch":       "the next epoch began to form",

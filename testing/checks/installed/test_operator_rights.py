@@ -85,6 +85,29 @@ class TestRightsForRepairs:
         done = try_as_operator(job, *patch_status(POD, {"status": {"conditions": [mark]}}))
         assert done.returncode == 0, done.stderr
 
+    @pytest.mark.parametrize(
+        ("containers", "before", "after", "allowed"),
+        [
+            ("True", ("True", None), ("False", "FuseboxPodSilent"), True),
+            ("True", ("True", None), ("False", "Other"), False),
+            ("True", ("False", "Other"), ("False", "FuseboxPodSilent"), False),
+            ("True", ("False", "FuseboxCheckFailed"), ("True", None), True),
+            ("True", ("False", "Other"), ("True", None), False),
+            ("False", ("False", "FuseboxCheckFailed"), ("True", None), False),
+        ],
+    )
+    def test_operator_may_only_mark_a_ready_pod_and_withdraw_that_mark(self, job, containers, before, after, allowed):
+        def ready(status, reason, *others):
+            conditions = [{"type": "Ready", "status": status, "reason": reason}, *others]
+            return patch_status("pod/unplaced", {"status": {"conditions": conditions}})
+
+        # A pod that is never scheduled has no kubelet that would restore its conditions.
+        job.apply([manifest("v1", "Pod", "unplaced", **template(STAY, {}, schedulerName="none")["spec"])])
+        job.kubectl(*ready(*before, {"type": "ContainersReady", "status": containers}))
+
+        done = try_as_operator(job, *ready(*after))
+        assert (done.returncode == 0, "denied request: the operator may" in done.stderr) == (allowed, not allowed)
+
     @pytest.mark.parametrize("phase", ["Running", "Pending"])
     def test_operator_may_mark_a_terminating_pod_as_failed_but_not_as_succeeded(self, job, phase):
         stuck = f"pod/{phase.lower()}"

@@ -15,6 +15,8 @@ const LABELS = {
   FirstNotified: "First member notified",
   LastNotified: "Last member notified",
   Recorded: "Incident recorded",
+  LeftServices: "Pod left its Services",
+  BackInServices: "Pod back in its Services",
   CommandsEnded: "All commands ended",
   Repaired: "Repair ended",
   NextEpoch: "Next epoch began",

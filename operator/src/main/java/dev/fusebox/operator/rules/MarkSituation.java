@@ -1,5 +1,6 @@
 package dev.fusebox.operator.rules;
 
+import java.util.Set;
 import dev.fusebox.operator.facts.UnreadyMark;
 import dev.fusebox.operator.facts.RemediationPolicy;
 import dev.fusebox.operator.facts.PodFact;
@@ -63,7 +64,7 @@ public record MarkSituation(
      * failover, so that pod gets the mark only under podAction MarkUnready.
      */
     public static boolean isAskedFor(GroupSpec spec, PodFact pod) {
-        if (spec.isJob() || pod.containers().mayFinish()) {
+        if (spec.isJob() || Set.of("Job", "JobSet").contains(pod.owner().kind())) {
             return false;
         }
         return switch (spec.remediation().podAction()) {

@@ -8,6 +8,10 @@ import java.util.stream.Stream;
  * Why a repair is not made, in the order of the checks. The names are public; docs/reference/judgement.md lists them.
  */
 public enum Reason {
+    NO_SECOND_WITNESS(
+            "the operator cannot confirm the pod's silence, so it waits for the node's Lease; let it reach the pods' ports"),
+    TOO_MANY_MARKS("maxUnhealthy pods are out of their Services already, so this one stays in them"),
+    LAST_ENDPOINT("the pod is the last ready endpoint of a Service, so it stays in its Services"),
     MODE_OBSERVE("the mode is Observe, so pods and nodes are left alone; set Enforce to repair them"),
     PAUSED("the group is paused; run kubectl fusebox resume to go on"),
     NO_ACTION_CONFIGURED("the spec allows no action; set podAction or nodeAction to repair it"),
@@ -69,10 +73,6 @@ public enum Reason {
             "the pod may only be slow, and another member is starting or away, so Fusebox waits up to ten minutes"),
     NEEDED_FOR_QUORUM(
             "the pod is slow but answers, and no majority is healthy without it, so it stays; check its load"),
-    NO_SECOND_WITNESS(
-            "the operator cannot confirm the pod's silence, so it waits for the node's Lease; let it reach the pods' ports"),
-    TOO_MANY_MARKS("maxUnhealthy pods are out of their Services already, so this one stays in them"),
-    LAST_ENDPOINT("the pod is the last ready endpoint of a Service, so it stays in its Services"),
     NOT_LEADING("another replica of the operator leads now, and decides again"),
     READ_NOT_FRESH("a request failed or its object changed meanwhile, so Fusebox tries again"),
     NODE_LEASE_HELD_BY_OTHER("another operator repairs the node, so Fusebox waits until it has finished"),

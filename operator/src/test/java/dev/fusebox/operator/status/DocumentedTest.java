@@ -41,6 +41,8 @@ class DocumentedTest {
             "DryRunAction",
             "NodeCordoned",
             "NodeUncordoned",
+            "PodLeftServices",
+            "PodBackInServices",
             "BudgetExhausted",
             "StormStarted",
             "PauseRemoved",
@@ -113,6 +115,8 @@ class DocumentedTest {
                 new HealthEvent.ActionTaken(restart("a"), "Obeyed", ""),
                 new HealthEvent.ActionSkipped(restart("a"), "NoQuorum", ""),
                 new HealthEvent.DryRun(restart("a")),
+                new HealthEvent.LeftServices(restart("a"), ""),
+                new HealthEvent.BackInServices(restart("a"), 1),
                 new HealthEvent.NodeCordoned("n", "u", ""),
                 new HealthEvent.NodeUncordoned("n", "u", ""),
                 new HealthEvent.ReporterQuarantined("p", ""));

@@ -35,7 +35,9 @@ final class EventBacklog {
             "ActionPlanned",
             "ActionTaken",
             "NodeCordoned",
-            "NodeUncordoned");
+            "NodeUncordoned",
+            "PodLeftServices",
+            "PodBackInServices");
 
     private final Lane first = new Lane();
     private final Lane others = new Lane();
