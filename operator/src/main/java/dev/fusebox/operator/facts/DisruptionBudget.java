@@ -21,6 +21,11 @@ public record DisruptionBudget(
         boolean broken,
         boolean releasesUnready) {
 
+    /** Returns whether it can do without that pod, which is ready by itself. It has stopped counting a marked one. */
+    public boolean spares(PodFact pod) {
+        return pod.mark().isPresent() ? hasEnoughReady : allowsDisruption;
+    }
+
     public boolean selects(PodFact pod) {
         return selector.stream().allMatch(requirement -> requirement.matches(pod.labels()));
     }

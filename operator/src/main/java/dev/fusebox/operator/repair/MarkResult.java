@@ -14,6 +14,8 @@ public enum MarkResult {
     NO_SERVICE,
     /** The pod has no mark, because it is the last ready endpoint of a Service. */
     LAST_ENDPOINT,
+    /** The pod has no mark, because a disruption budget needs it, and would not protect it as an unready pod. */
+    NEEDED_BY_BUDGET,
     /** A request has failed, or the pod has changed. */
     NOT_FRESH,
     /** The operator lacks a right. */

@@ -142,6 +142,7 @@ final class MarkedPod {
         byWorker = Optional.ofNullable(
                 switch (result) {
                     case LAST_ENDPOINT -> Reason.LAST_ENDPOINT;
+                    case NEEDED_BY_BUDGET -> Reason.PDB_BLOCKED;
                     case FORBIDDEN -> Reason.RIGHTS_MISSING;
                     case NOT_ADMITTED -> Reason.ADMISSION_REFUSED;
                     case DONE, ANSWERED, SILENT, INCONCLUSIVE, NO_SERVICE, NOT_FRESH -> null;
@@ -162,7 +163,7 @@ final class MarkedPod {
             case ANSWERED -> Witness.ANSWERED;
             case SILENT -> Witness.SILENT;
             case INCONCLUSIVE -> Witness.INCONCLUSIVE;
-            case DONE, NO_SERVICE, LAST_ENDPOINT, NOT_FRESH, FORBIDDEN, NOT_ADMITTED -> Witness.NOT_ASKED;
+            case DONE, NO_SERVICE, LAST_ENDPOINT, NEEDED_BY_BUDGET, NOT_FRESH, FORBIDDEN, NOT_ADMITTED -> Witness.NOT_ASKED;
         };
     }
 

@@ -9,9 +9,10 @@ import java.util.OptionalLong;
  * @param otherAwaySeconds for how long, during this failure and since the last repair, another member has been starting, down or missing; empty
  *     if none is
  * @param besideHealthySeconds for how long the member has failed; 0 if no other member is healthy
- * @param holdsQuorum whether the member still answers its check, if late, and no majority is healthy without it
+ * @param slow whether the member still answers its check, if late
+ * @param holdsQuorum whether no majority is healthy without it
  */
-public record Members(Startup own, OptionalLong otherAwaySeconds, long besideHealthySeconds, boolean holdsQuorum) {
+public record Members(Startup own, OptionalLong otherAwaySeconds, long besideHealthySeconds, boolean slow, boolean holdsQuorum) {
     /** All members have started. */
-    public static final Members STARTED = new Members(Startup.DONE, OptionalLong.empty(), 0, false);
+    public static final Members STARTED = new Members(Startup.DONE, OptionalLong.empty(), 0, false, false);
 }

@@ -26,6 +26,8 @@ public final class StartRule {
      */
     private static final int STORM_WAIT_SECONDS = 600;
 
+    private static final int SLOW_ENDPOINT_WAIT_SECONDS = 600;
+
     /** Within this time after Fusebox has restarted a pod's containers, the pod's status shows the restart. */
     private static final int STATUS_SECONDS = 10;
 
@@ -53,9 +55,20 @@ public final class StartRule {
             found.add(
                     Reason.OTHER_MEMBER_STARTING,
                     now.members().otherAwaySeconds().orElse(OTHER_MEMBER_WAIT_SECONDS) < OTHER_MEMBER_WAIT_SECONDS);
-            found.add(Reason.NEEDED_FOR_QUORUM, now.members().holdsQuorum());
+            found.add(Reason.NEEDED_FOR_QUORUM, now.members().slow() && now.members().holdsQuorum());
         }
         return found.all();
+    }
+
+    /**
+     * Returns whether the member stays if a Service has no other ready endpoint, as with a primary. It is slow but
+     * answers, and its repair would leave the clients without a server for a whole start. When it is not ready, it
+     * serves no client either, so it gets only {@link #SLOW_ENDPOINT_WAIT_SECONDS} to recover.
+     */
+    public static boolean keepsLastEndpoint(RepairSituation now) {
+        return concernsFailedPodOnWorkingNode(now)
+                && now.members().slow()
+                && (now.pod().isReadyByItself() || now.members().besideHealthySeconds() < SLOW_ENDPOINT_WAIT_SECONDS);
     }
 
     /**

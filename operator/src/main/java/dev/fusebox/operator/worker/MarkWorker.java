@@ -4,6 +4,7 @@ import dev.fusebox.operator.facts.UnreadyMark;
 import java.util.function.Supplier;
 import java.util.Set;
 import dev.fusebox.operator.facts.ServiceEndpoints;
+import dev.fusebox.operator.facts.DisruptionBudget;
 import dev.fusebox.operator.facts.PodFact;
 import java.util.Optional;
 import dev.fusebox.operator.health.model.Moment;
@@ -39,7 +40,7 @@ public record MarkWorker(MarkRequests api, Ports ports, String ownNode, Supplier
             case MarkTask.TakeOut takeOut ->
                 takeOut.cause() == UnreadyMark.Cause.SILENT
                         ? takeOut(takeOut)
-                        : withServices(task.pod(), services -> takeOutUnlessLast(takeOut, services));
+                        : withServices(task.pod(), services -> takeOutUnlessNeeded(takeOut, services));
             case MarkTask.PutBack putBack -> putBack(putBack.pod());
         };
     }
@@ -74,12 +75,27 @@ public record MarkWorker(MarkRequests api, Ports ports, String ownNode, Supplier
         return answered.isEmpty() || besideAccuser ? MarkResult.INCONCLUSIVE : MarkResult.SILENT;
     }
 
-    private MarkResult takeOutUnlessLast(MarkTask.TakeOut task, List<ServiceEndpoints> services) {
-        if (services.stream().noneMatch(service -> service.restsOn(task.pod().uid(), task.out()))) {
-            return takeOut(task);
+    /**
+     * A pod that fails its check may only be slow. When a budget with AlwaysAllow needs it, it gets no mark, because a
+     * drain could otherwise evict it past that budget.
+     */
+    private MarkResult takeOutUnlessNeeded(MarkTask.TakeOut task, List<ServiceEndpoints> services) {
+        PodFact pod = task.pod();
+        if (services.stream().anyMatch(service -> service.restsOn(pod.uid(), task.out()))) {
+            return keepIn(task, MarkResult.LAST_ENDPOINT);
         }
+        Optional<List<DisruptionBudget>> budgets = api.budgets(pod.namespace());
+        if (budgets.isEmpty()) {
+            return MarkResult.NOT_FRESH;
+        }
+        boolean needed = budgets.get().stream()
+                .anyMatch(budget -> budget.releasesUnready() && budget.selects(pod) && !budget.spares(pod));
+        return needed ? keepIn(task, MarkResult.NEEDED_BY_BUDGET) : takeOut(task);
+    }
+
+    private MarkResult keepIn(MarkTask.TakeOut task, MarkResult why) {
         MarkResult back = task.dryRun() ? MarkResult.DONE : putBack(task.pod());
-        return back == MarkResult.DONE ? MarkResult.LAST_ENDPOINT : back;
+        return back == MarkResult.DONE ? why : back;
     }
 
     private MarkResult takeOut(MarkTask.TakeOut task) {

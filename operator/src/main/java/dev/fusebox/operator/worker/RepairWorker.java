@@ -11,6 +11,7 @@ import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.kubernetes.requests.Answer;
 import dev.fusebox.operator.kubernetes.requests.KubernetesApi;
 import dev.fusebox.operator.kubernetes.requests.KubernetesApi.GroupNow;
+import dev.fusebox.operator.kubernetes.requests.MarkRequests;
 import dev.fusebox.operator.kubernetes.requests.NodeRepairLock;
 import dev.fusebox.operator.kubernetes.requests.Read;
 import dev.fusebox.operator.repair.Orders;
@@ -20,11 +21,14 @@ import dev.fusebox.operator.rules.Action;
 import dev.fusebox.operator.rules.BadNodeMark;
 import dev.fusebox.operator.rules.Reason;
 import dev.fusebox.operator.rules.RepairHistory;
+import dev.fusebox.operator.rules.RepairSituation;
 import dev.fusebox.operator.rules.ReplacementSituation;
 import dev.fusebox.operator.rules.Situation;
+import dev.fusebox.operator.rules.StartRule;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -113,6 +117,9 @@ public record RepairWorker(KubernetesApi api, Orders orders, Supplier<Moment> cl
         }
         rehearse(plan, node, version);
         requireBudget(action.kind(), subject, node.found());
+        if (plan instanceof RepairSituation repair && StartRule.keepsLastEndpoint(repair)) {
+            requireOtherEndpoints(subject);
+        }
         // The group is read last, so that only the record comes between the owner's wish and the effect.
         Read<GroupNow> group = api.group(plan.spec().key());
         Situation now = plan.reread(
@@ -183,12 +190,16 @@ public record RepairWorker(KubernetesApi api, Orders orders, Supplier<Moment> cl
         List<DisruptionBudget> budgets = api.budgets(pod.namespace()).orElseThrow(() -> new Blocked(Reason.READ_NOT_FRESH)).stream()
                 .filter(budget -> budget.selects(pod))
                 .toList();
-        // A budget has taken a marked pod off its count already, unless the mark is too new for its controller.
-        require(
-                budgets.stream().allMatch(pod.mark().isPresent() ? DisruptionBudget::hasEnoughReady : DisruptionBudget::allowsDisruption),
-                Reason.PDB_BLOCKED);
+        require(budgets.stream().allMatch(budget -> budget.spares(pod)), Reason.PDB_BLOCKED);
+        // When the mark is new, the budget's controller may still count the pod.
         Instant counted = pod.mark().map(mark -> mark.since().plusSeconds(BUDGET_LAG_SECONDS)).orElse(Instant.MIN);
         require(budgets.isEmpty() || !clock.get().wall().isBefore(counted), Reason.READ_NOT_FRESH);
+    }
+
+    private void requireOtherEndpoints(PodFact pod) throws Blocked {
+        MarkRequests.Services services = api.services(pod.namespace());
+        require(services.answer() == Answer.DONE, Reason.READ_NOT_FRESH);
+        require(services.all().stream().noneMatch(service -> service.restsOn(pod.uid(), Set.of())), Reason.LAST_ENDPOINT);
     }
 
     private Result order(Situation now) {

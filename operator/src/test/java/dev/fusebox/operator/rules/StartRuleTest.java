@@ -29,12 +29,12 @@ class StartRuleTest {
     }
 
     private static Scene own(Scene scene, Phase phase, boolean crashLoop) {
-        scene.members = new Members(new Startup(phase, crashLoop), OptionalLong.empty(), 0, false);
+        scene.members = new Members(new Startup(phase, crashLoop), OptionalLong.empty(), 0, false, false);
         return scene;
     }
 
     private static Scene otherAway(Scene scene, long seconds) {
-        scene.members = new Members(Startup.DONE, OptionalLong.of(seconds), 0, false);
+        scene.members = new Members(Startup.DONE, OptionalLong.of(seconds), 0, false, false);
         return scene;
     }
 
@@ -43,7 +43,7 @@ class StartRuleTest {
         scene.failed().container(Stage.STARTED, false);
         scene.unhealthy = 3;
         scene.calmSeconds = 0;
-        scene.members = new Members(Startup.DONE, OptionalLong.empty(), seconds, false);
+        scene.members = new Members(Startup.DONE, OptionalLong.empty(), seconds, false, false);
         return scene;
     }
 
@@ -81,10 +81,31 @@ class StartRuleTest {
 
     @Test
     void slowMemberThatHoldsTheQuorumStaysAfterEveryWait() {
-        Members holdsQuorum = new Members(Startup.DONE, OptionalLong.of(600), 600, true);
+        Members holdsQuorum = new Members(Startup.DONE, OptionalLong.of(600), 600, true, true);
 
         blocked("NeededForQuorum", s -> hungInAStorm(s, 600).members = holdsQuorum);
         allowed(s -> s.failed().faulty().members = holdsQuorum);
+        allowed(s -> s.failed().members = new Members(Startup.DONE, OptionalLong.empty(), 0, false, true));
+        allowed(s -> slow(s, 0, true));
+    }
+
+    @Test
+    void slowLastEndpointStaysWhileItIsReadyAndOtherwiseForTenMinutes() {
+        assertThat(keepsLastEndpoint(s -> slow(s, 600, true))).isTrue();
+        assertThat(keepsLastEndpoint(s -> slow(s, 599, false))).isTrue();
+        assertThat(keepsLastEndpoint(s -> slow(s, 600, false))).isFalse();
+        assertThat(keepsLastEndpoint(s -> slow(s, 0, true).faulty())).isFalse();
+        assertThat(keepsLastEndpoint(s -> slow(s, 0, true).members = Members.STARTED)).isFalse();
+    }
+
+    private static boolean keepsLastEndpoint(Consumer<Scene> change) {
+        return StartRule.keepsLastEndpoint(situation(change));
+    }
+
+    private static Scene slow(Scene scene, long seconds, boolean ready) {
+        scene.failed().container(Stage.STARTED, ready);
+        scene.members = new Members(Startup.DONE, OptionalLong.empty(), seconds, true, false);
+        return scene;
     }
 
     @Test
@@ -104,7 +125,7 @@ class StartRuleTest {
         blocked("BreakerOpen", s -> hungInAStorm(s, 600).staleWithMembers = 3);
         blocked(
                 "BreakerOpen",
-                s -> hungInAStorm(s, 600).members = new Members(Startup.DONE, OptionalLong.empty(), 0, false));
+                s -> hungInAStorm(s, 600).members = new Members(Startup.DONE, OptionalLong.empty(), 0, false, false));
     }
 
     @Test

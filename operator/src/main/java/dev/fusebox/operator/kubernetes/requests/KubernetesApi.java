@@ -102,6 +102,11 @@ public final class KubernetesApi {
         return read(BudgetReader.path(ns), BudgetReader::ofWholeList).found().flatMap(Function.identity());
     }
 
+    /** Reads the endpoints of the Services in a namespace. */
+    public MarkRequests.Services services(String ns) {
+        return new MarkRequests(requests).services(ns);
+    }
+
     /** Reads the group {@code namespace/name}. */
     public Read<GroupNow> group(String key) {
         return read(StoredHistory.path(key), body -> {

@@ -4,6 +4,7 @@ import org.jspecify.annotations.Nullable;
 import dev.fusebox.operator.facts.UnreadyMark;
 import dev.fusebox.operator.facts.ServiceEndpoints;
 import dev.fusebox.operator.kubernetes.readers.PodReader;
+import dev.fusebox.operator.facts.DisruptionBudget;
 import dev.fusebox.operator.facts.PodFact;
 import java.util.Optional;
 import dev.fusebox.operator.kubernetes.readers.MarkReader;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.List;
 import java.time.Instant;
 import java.util.HashMap;
+import dev.fusebox.operator.kubernetes.readers.BudgetReader;
 import dev.fusebox.operator.kubernetes.readers.EndpointSliceReader;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
@@ -39,6 +41,13 @@ public final class MarkRequests {
         return EndpointSliceReader.ofWholeList(reply.body())
                 .map(all -> new Services(Answer.DONE, all))
                 .orElse(new Services(Answer.UNCERTAIN, List.of()));
+    }
+
+    /** Reads the disruption budgets of a namespace; empty if that fails. */
+    public Optional<List<DisruptionBudget>> budgets(String namespace) {
+        return Optional.of(requests.get(BudgetReader.path(namespace)))
+                .filter(ApiRequests.Reply::good)
+                .flatMap(found -> BudgetReader.ofWholeList(found.body()));
     }
 
     /** Reads the pod anew; empty if that fails, or another pod has its name. */

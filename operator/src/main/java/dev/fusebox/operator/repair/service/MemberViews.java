@@ -86,7 +86,7 @@ public final class MemberViews {
             boolean slow = cluster.hears(pod)
                     && cluster.agents().supervisors(pod.uid()).answersLate();
             int othersWell = well.size() - (well.contains(pod.uid()) ? 1 : 0);
-            // The last two values serve two rules. When many members fail at once, repairs normally stop, but a member
+            // The last three values serve two rules. When many members fail at once, repairs normally stop, but a member
             // that has failed for long beside a working one is still repaired. When a member only answers its health
             // check late, and no majority works without it, it is kept for the quorum.
             views.put(
@@ -97,7 +97,8 @@ public final class MemberViews {
                                     ? OptionalLong.of(TimeUnit.NANOSECONDS.toSeconds(waits.otherAwayNanos))
                                     : OptionalLong.empty(),
                             mayServe && othersWell > 0 ? cluster.now().secondsSince(waits.sinceNanos) : 0,
-                            mayServe && slow && othersWell <= size / 2));
+                            mayServe && slow,
+                            othersWell <= size / 2));
         }
         return views;
     }
