@@ -1,9 +1,11 @@
 package dev.fusebox.world.cluster;
 
 import dev.fusebox.api.v1alpha1.FailureGroup;
+import dev.fusebox.operator.worker.Ports;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -33,6 +35,11 @@ public final class Operators {
     public double statusWriteSeconds;
     /** Sees each status write that the API server accepts. */
     public Consumer<FailureGroup> onStatusWrite = document -> {};
+
+    /** Whether a pod's kernel accepts or refuses a replica's connection. Only pods behind a Service are tried. */
+    public BiPredicate<Replica, Ports.Target> getsAnswer = (replica, target) -> {
+        throw new AssertionError("the operator tries " + target + ", which no Service has");
+    };
 
     private final World world;
     private final List<Replica> replicas = new ArrayList<>();

@@ -1,6 +1,5 @@
 package dev.fusebox.world.cluster;
 
-import dev.fusebox.operator.repair.MarkResult;
 import dev.fusebox.operator.health.model.AgentPush;
 import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.hub.Hub;
@@ -43,6 +42,7 @@ public final class Replica implements LeadershipListener {
     private final Redirects redirects;
     private final Informers informers;
     private final ReplicaWorker worker;
+    private final ReplicaMarks marks;
     private final ExitAnswers exits;
     private final Map<String, AgentStream> streams = new TreeMap<>();
     private final List<HubInput> inbox = new ArrayList<>();
@@ -63,6 +63,7 @@ public final class Replica implements LeadershipListener {
         link = new ApiLink(world);
         informers = new Informers(world, this);
         worker = new ReplicaWorker(world, this);
+        marks = new ReplicaMarks(world, this);
         KubernetesApi api = new KubernetesApi(
                 link::sendBesideRepairs, "fusebox-system", name, () -> new Read.Found<>(true), world::wall);
         exits = new ExitAnswers(api::pod, read -> process.after(link.readNanos(), read), this::send);
@@ -118,6 +119,7 @@ public final class Replica implements LeadershipListener {
     void end() {
         process.end();
         worker.end();
+        marks.end();
         election.end();
     }
 
@@ -215,7 +217,7 @@ public final class Replica implements LeadershipListener {
             case HubEffect.RankReported reported -> informers.pods.reported(reported.uid(), reported.report());
             case HubEffect.OrderAnswered answer -> worker.onAnswer(answer.result());
             case HubEffect.RunTask(Task task) -> worker.start(task);
-            case HubEffect.RunMark mark -> inbox.add(new HubInput.MarkEnded(mark.task(), MarkResult.NO_SERVICE));
+            case HubEffect.RunMark mark -> marks.start(mark.task());
             case HubEffect.Defect defect -> throw defect.cause();
         }
     }

@@ -29,8 +29,15 @@ public final class Endpoints {
         connect();
     }
 
-    public boolean selects(ServicePod pod) {
+    private boolean selects(ServicePod pod) {
         return selector.test(pod);
+    }
+
+    /** Returns whether the Service has that pod, and no other that is ready. */
+    public boolean restsOn(ServicePod pod) {
+        return selects(pod)
+                && service.pods().stream()
+                        .noneMatch(other -> other != pod && selects(other) && other.isReady() && !other.isDeleted());
     }
 
     /** Returns the pods to which kube-proxy sends new connections. */

@@ -1,5 +1,7 @@
 package dev.fusebox.world.service.model;
 
+import dev.fusebox.operator.worker.Ports;
+import dev.fusebox.world.cluster.Replica;
 import dev.fusebox.world.cluster.SimNode;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -54,6 +56,13 @@ public final class Network {
                 && !isCut(pod)
                 && (sender.equals(Optional.of(pod.node))
                         || (isOpen(pod.node) && sender.map(this::isOpen).orElse(true)));
+    }
+
+    /** Returns whether the kernel of a pod answers the replica, which it also does for a closed port. */
+    boolean getsAnswer(Replica replica, Ports.Target target) {
+        return service.pods().stream()
+                .filter(pod -> target.address().equals("m" + pod.host))
+                .anyMatch(pod -> connects(replica.node, pod) && (target.port() == Server.PORT || !blocksPeersOf(pod)));
     }
 
     boolean isCut(ServicePod pod) {

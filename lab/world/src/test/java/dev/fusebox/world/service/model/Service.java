@@ -68,6 +68,7 @@ public final class Service implements AutoCloseable {
             endpoints.add(new Endpoints(this, NAME + "-primary", pod -> pod.index == 0));
         }
         world.referee.stop.run();
+        world.operators.getsAnswer = network::getsAnswer;
         world.api.front = new ServiceApi(this, world.api.model);
         world.api.model.watch(this::onChange);
         world.api.store("/api/v1/namespaces/" + NAME, "{'metadata':{'name':'" + NAME + "'}}");

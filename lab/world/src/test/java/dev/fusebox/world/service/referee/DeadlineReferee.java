@@ -125,7 +125,7 @@ final class DeadlineReferee {
         boolean delayed = anotherIsAway && clocks.delayedSeconds <= Waits.LONGEST_SECONDS + group.patienceSeconds();
         if (isStorm(pod, hasOutlastedAStorm(pod, clocks, others))) {
             waitFor(clocks, Waits.PAUSE_SECONDS);
-        } else if (delayed || mustWait() || pod.hasDisturbedAgent() || budgetForbids(pod) || quorumForbids(pod, others)) {
+        } else if (delayed || mustWait() || pod.hasDisturbedAgent() || budgetForbids(pod) || quorumForbids(pod, others) || endpointForbids(pod, clocks)) {
             waitFor(clocks, 0);
         }
         int waitSeconds = Math.max(clocks.mayRepairAfterSeconds, group.patienceSeconds());
@@ -182,6 +182,12 @@ final class DeadlineReferee {
     private boolean budgetForbids(ServicePod pod) {
         boolean evicts = group.evicts() || !group.restartRule();
         return service.budget.needs(pod) || (evicts && !service.budget.allowsEviction(pod));
+    }
+
+    private boolean endpointForbids(ServicePod pod, Clocks clocks) {
+        return pod.serves()
+                && service.endpoints.stream().anyMatch(endpoints -> endpoints.restsOn(pod))
+                && (pod.isReadyButForAMark() || clocks.seconds <= Waits.LONGEST_SECONDS);
     }
 
     private boolean quorumForbids(ServicePod pod, List<ServicePod> others) {

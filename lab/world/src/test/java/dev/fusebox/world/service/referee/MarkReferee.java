@@ -49,13 +49,9 @@ final class MarkReferee {
             violation.accept(Rule.MARKS_A_SERVING_POD, pod + " gets the mark " + mark.reason);
         }
         for (Endpoints endpoints : service.endpoints) {
-            if (mark == Mark.FAILED_CHECK && endpoints.selects(pod) && !hasReadyPod(endpoints)) {
+            if (mark == Mark.FAILED_CHECK && endpoints.restsOn(pod)) {
                 violation.accept(Rule.TAKES_THE_LAST_ENDPOINT, "the mark of " + pod + " empties " + endpoints.name);
             }
         }
-    }
-
-    private boolean hasReadyPod(Endpoints endpoints) {
-        return service.pods().stream().anyMatch(pod -> endpoints.selects(pod) && pod.isReady() && !pod.isDeleted());
     }
 }
