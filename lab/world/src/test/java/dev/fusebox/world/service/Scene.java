@@ -22,7 +22,12 @@ final class Scene implements AutoCloseable {
 
     /** Plays the warm-up. */
     Scene(ServiceSpec spec, boolean withFusebox, ServiceFault... faults) {
-        run = new ServiceRun(new Story(0, spec, List.of(faults)), withFusebox);
+        this(new Story(0, spec, List.of(faults)), withFusebox);
+    }
+
+    /** Plays the warm-up. */
+    Scene(Story story, boolean withFusebox) {
+        run = new ServiceRun(story, withFusebox);
         service = run.service;
         referee = new ServiceReferee(service);
         run.runUntil(ServiceRun.WARM_UP_SECONDS);
