@@ -202,6 +202,11 @@ public record GroupState(
                         .collect(Collectors.toSet());
     }
 
+    /** Returns whether the group is a pair whose members work, but cannot reach each other. */
+    public boolean isPairWithBrokenLink() {
+        return selected.size() == 2 && selected.stream().allMatch(pod -> blindLinks.containsKey(pod.uid()));
+    }
+
     /** Returns the epoch and fuse. */
     public EpochState life() {
         return new EpochState(epoch, fuse);

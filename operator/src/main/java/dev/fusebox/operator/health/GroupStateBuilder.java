@@ -31,6 +31,7 @@ import dev.fusebox.operator.health.suspicion.OpenFailureCases;
 import dev.fusebox.operator.health.suspicion.SuspicionAggregator;
 import dev.fusebox.proto.v1.ProgressReport;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -117,7 +118,7 @@ final class GroupStateBuilder {
                 countAttached(selected),
                 missing,
                 suspicions.all(),
-                suspicions.blindLinks(),
+                blindLinks(suspicions, selected, now),
                 kept,
                 cases.open(),
                 survivorsToReplace(),
@@ -133,6 +134,15 @@ final class GroupStateBuilder {
                 memberAvailability,
                 spec.type(),
                 ignored);
+    }
+
+    private Map<String, List<String>> blindLinks(SuspicionAggregator suspicions, List<PodFact> pods, Evaluation now) {
+        if (!epoch.isPairWithBrokenLink(pods, now.nowNanos())) {
+            return suspicions.blindLinks();
+        }
+        String first = pods.getFirst().uid();
+        String second = pods.getLast().uid();
+        return Map.of(first, List.of(second), second, List.of(first));
     }
 
     /**

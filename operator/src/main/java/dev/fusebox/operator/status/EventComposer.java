@@ -87,6 +87,10 @@ public final class EventComposer {
             return "Member " + failed.name() + " on node " + failed.node() + " hears too few of its peers (Isolated)."
                     + " Either it or they are cut off; kubectl fusebox why names the pod that failed.";
         }
+        if (failed.is(VerdictKind.UNREACHABLE) && failed.observers() == 1) {
+            return "Member " + failed.name() + " on node " + failed.node() + " does not answer its only observer"
+                    + " (Unreachable). Either it or their link has failed; kubectl fusebox why says which.";
+        }
         String votes = failed.votes() == 0 ? "" : ", " + failed.votes() + " of " + failed.observers() + " votes";
         return "Member " + failed.name() + " on node " + failed.node() + " was declared failed (" + failed.verdict()
                 + votes + "). Check the pod and its node.";

@@ -14,13 +14,16 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Composes {@code status.suspects} from the open cases. */
+/** Composes {@code status.suspects} from the open cases. A pair with a broken link has no failed member. */
 final class SuspectComposer {
     private static final int MAX_SUSPECTS = 32;
 
     private SuspectComposer() {}
 
     static List<SuspectStatus> suspects(GroupState state) {
+        if (state.isPairWithBrokenLink()) {
+            return List.of();
+        }
         Map<String, Decision> decisions = state.remediation()
                 .podsFirst()
                 .collect(Collectors.toMap(Decision::podUid, Function.identity(), (first, second) -> first));

@@ -180,6 +180,21 @@ public final class CurrentEpoch {
         return pod.running() && pod.injected() && !eligibility(nowNanos).isInContact(pod.uid());
     }
 
+    /**
+     * Returns whether the pods are the two members of a service, whose agents both tell the operator that they cannot
+     * reach the other. A pair has no third member that could tell a broken link from a failed pod.
+     */
+    public boolean isPairWithBrokenLink(List<PodFact> pods, long nowNanos) {
+        if (pods.size() != 2 || !spec.isService()) {
+            return false;
+        }
+        return pods.stream()
+                .map(PodFact::uid)
+                .allMatch(uid -> cases.isOpen(uid)
+                        && agentStates.isAttached(uid)
+                        && eligibility(nowNanos).isOutOfReachOf(pods.stream().map(PodFact::uid), uid));
+    }
+
     /** Returns whether the epoch burnt before this leader could learn its members from their agents. */
     public boolean isBurntWithoutRoster() {
         return fuse == Fuse.BURNT && members.isEmpty();

@@ -153,7 +153,12 @@ record MemberEligibility(
                 .filter(c -> c.uid().equals(uid))
                 .flatMap(c -> c.voters().stream())
                 .map(Vote::observer);
-        return new ProbeJudge(agentStates, nowNanos).isOutOfReach(voters, uid, attachedSinceBurn(uid));
+        return isOutOfReachOf(voters, uid);
+    }
+
+    /** Returns whether some of the probers have tried to reach the pod recently, and every attempt has failed. */
+    boolean isOutOfReachOf(Stream<String> probers, String uid) {
+        return new ProbeJudge(agentStates, nowNanos).isOutOfReach(probers, uid, attachedSinceBurn(uid));
     }
 
     /**

@@ -60,6 +60,8 @@ final class EpochEvidence {
 
     /** The members that have reported that they were cut off from their peers. */
     final Set<String> isolated = new HashSet<>();
+    /** The members of a pair that have both reached the operator, but not each other; otherwise empty. */
+    List<String> linkEnds = List.of();
     /** The times of the job's current hang, for the timeline of the failure in the status. */
     Optional<Hang> hang = Optional.empty();
     /** The latest hang for which the agents have named the members that the job waited for. */
@@ -229,6 +231,11 @@ final class EpochEvidence {
                 changed |= verdicts.putIfAbsent(one.uid(), loss) == null;
             }
         }
+    }
+
+    void addBrokenLink(List<String> ends) {
+        changed |= linkEnds.isEmpty();
+        linkEnds = linkEnds.isEmpty() ? ends : linkEnds;
     }
 
     /** Returns whether the member has reported the burn, or a failure of its command. */

@@ -49,8 +49,9 @@ record Explanation(
         Optional<Cause> revised = finding.map(Finding::cause)
                 .filter(found ->
                         unclear || command.isEmpty() || !found.getSubjectsList().equals(burn.getSubjectsList()));
-        // When there is no finding, a terminating pod or the silent peer in a group of two may still replace the cause.
+        // When there is no finding, a terminating pod, or the link or silent peer of a pair, may replace the cause.
         revised = revised.or(() -> ofEndedPod(burn, known)
+                .or(() -> ofLinkInPair(burn, known))
                 .or(() -> ofSilentPeerInPair(burn, known))
                 .filter(any -> finding.isEmpty()));
         Cause cause = revised.orElse(burn);
@@ -95,6 +96,19 @@ record Explanation(
         return known.firstToLeave
                 .filter(uid -> !burn.getSubjectsList().contains(uid))
                 .map(uid -> cause.addSubjects(uid).build());
+    }
+
+    /** When the members of a pair have lost contact while both reach the operator, makes their link the cause. */
+    private static Optional<Cause> ofLinkInPair(Cause burn, EpochEvidence known) {
+        boolean bySilence = burn.getVerdict() == VerdictKind.UNREACHABLE || burn.getVerdict() == VerdictKind.ISOLATED;
+        return Optional.of(known.linkEnds)
+                .filter(ends -> bySilence && !ends.isEmpty())
+                .map(ends -> burn.toBuilder()
+                        .clearSubjects()
+                        .addAllSubjects(ends)
+                        .setVerdict(VerdictKind.LINK_DEGRADED)
+                        .setDetail("both reach the operator, but not each other")
+                        .build());
     }
 
     /**

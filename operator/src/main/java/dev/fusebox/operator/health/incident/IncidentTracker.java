@@ -216,6 +216,11 @@ public final class IncidentTracker {
                     .forEach(vote -> current.votes.add(uid, vote)));
         }
         newest.ifPresent(incident -> addBurns(incident, now));
+        List<PodFact> selected = now.pods().selected();
+        if (epoch.isPairWithBrokenLink(selected, now.nowNanos())) {
+            newest.ifPresent(incident -> incident.evidence.addBrokenLink(
+                    selected.stream().map(PodFact::uid).toList()));
+        }
         // When the recovery has gone beyond a restart of the commands, by replacing a pod or by leaving the job to its
         // workload's controller, the cause is final, because the exits that follow are caused by Fusebox itself.
         newest.filter(incident -> incident.evidence.changed
