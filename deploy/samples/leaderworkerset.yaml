@@ -48,7 +48,7 @@ spec:
         volumes:
         - name: program
           configMap: {name: serve}
-        # A repair needs witnesses on two other nodes.
+        # A repair needs witnesses on other nodes.
         topologySpreadConstraints:
         - maxSkew: 1
           topologyKey: kubernetes.io/hostname

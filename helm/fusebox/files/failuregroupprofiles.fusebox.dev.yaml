@@ -408,12 +408,12 @@ spec:
                     type: "boolean"
                   forceDelete:
                     description: "If true, a pod that terminates on a dead node is\
-                      \ deleted by force, so that its controller replaces it. The\
-                      \ peers must confirm the failure, which takes a group of more\
-                      \ than two pods, and the fence time must pass. For clusters\
-                      \ without fencing: if the node is only cut off, the program\
-                      \ can then run twice, in some cases even under fusebox-run.\
-                      \ Has no effect with podAction None or MarkUnready. Off if absent."
+                      \ deleted by force, so that its controller replaces it. A member\
+                      \ on another node must confirm the failure, and the fence time\
+                      \ must pass. For clusters without fencing: if the node is only\
+                      \ cut off, the program can then run twice, in some cases even\
+                      \ under fusebox-run. Has no effect with podAction None or MarkUnready.\
+                      \ Off if absent."
                     type: "boolean"
                   healthyDelaySeconds:
                     default: 30

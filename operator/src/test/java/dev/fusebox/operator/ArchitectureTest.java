@@ -44,7 +44,7 @@ class ArchitectureTest {
 
     /** The methods that only read, in the types of health that have state. */
     private static final Pattern QUERIES =
-            Pattern.compile("AgentStates[.](applicationHealthy|burn|connection|epochOf|isAttached|supervisors)"
+            Pattern.compile("AgentStates[.](applicationHealthy|burn|burnt|connection|epochOf|isAttached|supervisors)"
                     + "|ClusterFacts[.](leases|node|nodeState|nodes|pod|podsIn|podsOn)|NodeLeaseTracker[.]freshness");
 
     private static final Pattern ANY_CLASS = Pattern.compile(".*");

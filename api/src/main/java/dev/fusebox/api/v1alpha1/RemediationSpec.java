@@ -43,7 +43,7 @@ public final class RemediationSpec {
     public PodAction podAction = PodAction.Restart;
 
     @JsonPropertyDescription(
-            "If true, a pod that terminates on a dead node is deleted by force, so that its controller replaces it. The peers must confirm the failure, which takes a group of more than two pods, and the fence time must pass. For clusters without fencing: if the node is only cut off, the program can then run twice, in some cases even under fusebox-run. Has no effect with podAction None or MarkUnready. Off if absent.")
+            "If true, a pod that terminates on a dead node is deleted by force, so that its controller replaces it. A member on another node must confirm the failure, and the fence time must pass. For clusters without fencing: if the node is only cut off, the program can then run twice, in some cases even under fusebox-run. Has no effect with podAction None or MarkUnready. Off if absent.")
     public Boolean forceDelete;
 
     @JsonPropertyDescription("If true, a DistributedJob under fusebox-run, or a ModelReplica of a LeaderWorkerSet, gets"

@@ -212,11 +212,13 @@ class DeadNodeTest extends Scenario {
     }
 
     @Test
-    void nothingIsForcedOnTheWordOfOneNode() {
+    void podOfAPairIsRemovedOnlyOnceItsNodeIsNotReady() {
         size = 2;
-        cut(SimOwner.JOB_SET, FORCE);
-        expectAfter(700);
-        expectForced();
+        cut(SimOwner.JOB_SET, FORCE + ",'nodeAction':'Cordon'");
+        await(() -> !world.referee.actions().isEmpty());
+        assertThat(node.isReady()).as(world::timeline).isFalse();
+        expectRecoveryWithin(120);
+        expectForced("m0");
     }
 
     @Test

@@ -41,6 +41,9 @@ final class GroupEvidence {
 
     final List<PodFact> suspects;
 
+    /** The members that have a case, but {@linkplain #hasOnlyLostItsPeers have only lost their peers}. */
+    final List<PodFact> withoutPeers;
+
     /**
      * The running members that should be connected to the operator: all but the suspects whose agents report nothing.
      * When under 60 % of them are connected, the fault may lie in the network to the operator instead of in a suspect,
@@ -63,6 +66,10 @@ final class GroupEvidence {
         this.state = state;
         this.cluster = cluster;
         state.toJudge().forEach(open -> cases.put(open.uid(), open));
+        withoutPeers = !cases.isEmpty() && hasNoThirdParty()
+                ? pods.stream().filter(this::hasOnlyLostItsPeers).toList()
+                : List.of();
+        withoutPeers.forEach(pod -> cases.remove(pod.uid()));
         suspects = pods.stream().filter(pod -> isSuspect(pod) || isLeftOut(pod)).toList();
         others = state.selected().stream()
                 .filter(pod -> pod.injected() && pod.running())
@@ -79,6 +86,25 @@ final class GroupEvidence {
         others.stream()
                 .filter(pod -> cluster.agents().isAttached(pod.uid()) && nodes.add(pod.node()))
                 .forEach(pod -> probers.add(zones.add(pod.zone()) ? 0 : probers.size(), pod));
+    }
+
+    /** Returns whether the group has only two sides, neither of which has gone on without the other. */
+    private boolean hasNoThirdParty() {
+        return state.fuse() != Fuse.INTACT
+                && state.selected().stream().map(PodFact::node).distinct().count() <= 2;
+    }
+
+    /**
+     * Returns whether the pod's case rests on silence, although its agent has reported the burn or a later epoch,
+     * and is still heard. When two sides lose contact, each blames the other or itself. Such a pod has then survived
+     * the other side, or the link between them is broken, so it needs no repair, and can probe.
+     */
+    private boolean hasOnlyLostItsPeers(PodFact pod) {
+        return cases.get(pod.uid()) instanceof Case open
+                && (open.is(VerdictKind.UNREACHABLE) || open.is(VerdictKind.ISOLATED))
+                && cluster.hears(pod)
+                && (cluster.agents().burnt(pod.uid(), spec.key(), open.epoch())
+                        || cluster.agents().epochOf(pod.uid(), spec.key()) > open.epoch());
     }
 
     /**
@@ -225,8 +251,11 @@ final class GroupEvidence {
                 > 1;
     }
 
-    /** Returns the evidence about a suspect whose failure began at {@code failedNanos}. Earlier probes do not count. */
-    Evidence about(PodFact pod, long failedNanos) {
+    /**
+     * Returns the evidence about a suspect whose failure began at {@code failedNanos}. Earlier probes do not count. Its
+     * time to recover began at {@code patienceNanos}.
+     */
+    Evidence about(PodFact pod, long failedNanos, long patienceNanos) {
         Moment now = cluster.now();
         long changedNanos = cluster.agents()
                 .connection(pod.uid())
@@ -239,7 +268,7 @@ final class GroupEvidence {
                 attached ? OptionalLong.empty() : OptionalLong.of(now.secondsSince(changedNanos)),
                 cluster.lease(pod.node()),
                 cluster.answering().contains(pod.node()),
-                now.secondsSince(failedNanos),
+                now.secondsSince(patienceNanos),
                 Evidence.Silence.UNCONFIRMED);
     }
 }

@@ -16,6 +16,7 @@ import dev.fusebox.operator.rules.BadNodeMark;
 import dev.fusebox.operator.rules.Decision;
 import dev.fusebox.operator.rules.Evidence;
 import dev.fusebox.operator.rules.Evidence.SelfReport;
+import dev.fusebox.operator.rules.Lease;
 import dev.fusebox.operator.rules.Limits;
 import dev.fusebox.operator.rules.Members;
 import dev.fusebox.operator.rules.Reason;
@@ -94,18 +95,31 @@ public final class GroupPlanner {
      * Dates a suspect's failure, from which it has {@code patienceSeconds} to recover by itself. That time begins anew
      * when its container restarts, when its agent begins to report a failure, and when it stops counting as starting.
      * When the agent says nothing, as during its own restart, its last report stands, so that repeating it does not
-     * renew the time.
+     * renew the time. The time of a silent pod also begins anew when its node renews a stale Lease, because the kubelet
+     * of a node that was cut off can be back before the peers reach the pod, and before the pod is ready.
      *
      * @param own what the pod's own agent says about the application
      * @param starting whether the pod is protected from repairs, because init containers run or its startup probe has
      *     time
+     * @param lease the last known state of its node's Lease
+     * @param sinceNanos from when peer probes count
+     * @param patienceNanos from when the time to recover counts
      */
-    private record Failure(int restarts, SelfReport own, boolean starting, long sinceNanos) {
+    private record Failure(
+            int restarts, SelfReport own, boolean starting, Lease lease, long sinceNanos, long patienceNanos) {
         Failure followedBy(Failure now) {
             boolean fails = now.own == SelfReport.FAILED && own != SelfReport.FAILED;
+            boolean nodeIsBack = lease.isStale() && now.lease == Lease.FRESH && now.own == SelfReport.NOTHING;
             boolean anew = now.restarts > restarts || fails || (starting && !now.starting);
             SelfReport latest = now.own == SelfReport.NOTHING && !anew ? own : now.own;
-            return new Failure(now.restarts, latest, now.starting, anew ? now.sinceNanos : sinceNanos);
+            Lease known = now.lease == Lease.UNKNOWN ? lease : now.lease;
+            return new Failure(
+                    now.restarts,
+                    latest,
+                    now.starting,
+                    known,
+                    anew ? now.sinceNanos : sinceNanos,
+                    anew || nodeIsBack ? now.patienceNanos : patienceNanos);
         }
     }
 
@@ -126,6 +140,7 @@ public final class GroupPlanner {
     /** Returns whether nothing fails and no repair is pending or blocked, so that this planner needs no review. */
     public boolean isIdle() {
         return failures.isEmpty()
+                && probers.isEmpty()
                 && blockingLimits.isEmpty()
                 && views.isEmpty()
                 && silent.isEmpty()
@@ -142,16 +157,16 @@ public final class GroupPlanner {
         GroupEvidence found = new GroupEvidence(spec, group.state(), pods, cluster);
         Map<PodFact, Evidence> suspects = new LinkedHashMap<>();
         probers.clear();
+        // These probes show whether the link between the members of a pair is broken.
+        found.withoutPeers.forEach(pod -> probers.put(
+                pod.uid(), found.probersOf(pod).stream().map(PodFact::uid).toList()));
         for (PodFact pod : found.suspects) {
             SelfReport own = found.selfReport(pod);
             boolean starting = group.state().availability().of(pod.uid()).phase() == Startup.Phase.PROTECTED;
-            Failure failure = new Failure(pod.containers().restarts(), own, starting, now.nanos());
-            suspects.put(
-                    pod,
-                    found.about(
-                            pod,
-                            failures.merge(pod.uid(), failure, Failure::followedBy)
-                                    .sinceNanos()));
+            Failure seen = new Failure(
+                    pod.containers().restarts(), own, starting, cluster.lease(pod.node()), now.nanos(), now.nanos());
+            Failure failure = failures.merge(pod.uid(), seen, Failure::followedBy);
+            suspects.put(pod, found.about(pod, failure.sinceNanos(), failure.patienceNanos()));
             // The rules need peer probes only when the pod's own agent reports nothing, and mode Observe repairs
             // nothing.
             if (own == SelfReport.NOTHING && spec.remediation().mode() != Mode.OBSERVE) {

@@ -57,7 +57,7 @@ final class SilentPods {
             // The confirmation is kept only where Fusebox clears a dead node of its pods: under forceDelete, and for a
             // JobSet or LeaderWorkerSet, which restarts its pods by itself but does not notice a dead node.
             boolean needed = spec.remediation().forceDelete() || pod.owner().restartsItsOwnGroup();
-            boolean confirmed = evidence.probes().confirmFailure()
+            boolean confirmed = evidence.probes().confirmFailureOnDeadNode()
                     || (!evidence.probes().reached() && isConfirmedByPredecessor(spec, pod, history, cluster));
             if (needed && confirmed) {
                 byUid.putIfAbsent(
@@ -107,7 +107,7 @@ final class SilentPods {
             GroupSpec spec, PodFact pod, Optional<RepairHistory> history, ClusterView cluster) {
         return pod.ending()
                 && cluster.agents().connection(pod.uid()).isEmpty()
-                && history.filter(stored -> stored.contains(
+                && history.filter(stored -> stored.containsStepOf(
                                 RepairSituation.deadNodeId(spec, pod.node()),
                                 cluster.now().wall()))
                         .isPresent();

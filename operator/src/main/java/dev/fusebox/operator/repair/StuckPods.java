@@ -86,9 +86,8 @@ final class StuckPods {
     }
 
     private static String onDeadNode(PodFact pod, Optional<Decision> forced) {
-        String settings = pod.command().supervised()
-                ? "replace and mode Enforce"
-                : "forceDelete, mode Enforce and podAction Evict";
+        String settings =
+                pod.command().supervised() ? "replace and mode Enforce" : "forceDelete, mode Enforce and a podAction";
         String byFusebox = forced.map(StuckPods::obstacle)
                 .orElse("With spec.remediation." + settings + ", Fusebox removes such a pod itself");
         return "Pod " + pod.name() + " is terminating on node " + pod.node() + ", which does not answer. "

@@ -8,7 +8,7 @@ import java.util.OptionalLong;
  *
  * @param detachedSeconds since the agent lost its stream to the operator; empty while it has one
  * @param liveNeighbour whether any member on the node, this one included, answers its peers or the operator
- * @param failedSeconds since the failure, or since the application's last start if that is later
+ * @param failedSeconds since the failure, or since the application's last start or its node's return if that is later
  */
 public record Evidence(
         SelfReport selfReport,
@@ -45,12 +45,18 @@ public record Evidence(
     public record Probes(int asked, int failing, int steady, boolean oneZoneOnly, boolean reached) {
         /** Returns whether a quorum confirms the failure. */
         public boolean confirmFailure() {
-            return !reached && againstQuorum().isEmpty();
+            return !reached && againstQuorum(false).isEmpty();
         }
 
-        List<Reason> againstQuorum() {
+        /** Returns whether the probes confirm the failure, provided that the pod's node is dead. */
+        public boolean confirmFailureOnDeadNode() {
+            return !reached && againstQuorum(true).isEmpty();
+        }
+
+        /** On a dead node, the expired Lease and the node's condition stand in for the second prober. */
+        List<Reason> againstQuorum(boolean nodeIsDead) {
             Obstacles found = new Obstacles();
-            found.add(Reason.NO_QUORUM, asked < 2);
+            found.add(Reason.NO_QUORUM, asked < (nodeIsDead ? 1 : 2));
             found.add(Reason.NO_FRESH_PROBES, 3 * failing < 2 * asked);
             found.add(Reason.ONE_ZONE_ONLY, oneZoneOnly);
             return found.all();

@@ -1,6 +1,7 @@
 package dev.fusebox.operator.rules;
 
 import dev.fusebox.operator.facts.ConditionStatus;
+import dev.fusebox.operator.facts.NodeFact;
 import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.rules.Evidence.Probes;
 import dev.fusebox.operator.rules.Evidence.SelfReport;
@@ -22,7 +23,7 @@ public final class EvidenceRule {
         if (own == SelfReport.NOTHING) {
             Probes probes = now.evidence().probes();
             found.add(Reason.ANSWERED_SINCE, probes.reached());
-            probes.againstQuorum().forEach(reason -> found.add(reason, !now.restsOnEarlierProbes()));
+            probes.againstQuorum(now.isNodeDead()).forEach(reason -> found.add(reason, !now.restsOnEarlierProbes()));
         }
         if (now.onNode()) {
             checkNode(now, found);
@@ -36,8 +37,10 @@ public final class EvidenceRule {
 
     private static void checkDeadNode(RepairSituation now, Obstacles found) {
         found.add(Reason.LEASE_NOT_EXPIRED, now.evidence().lease() != Lease.EXPIRED);
-        // The scheduler uses a dead node until the node controller has noticed, which is after the Lease's expiry.
-        found.add(Reason.NODE_STILL_READY, now.nodeReady() == ConditionStatus.TRUE);
+        // Unless a dead node is closed, the scheduler uses it until it is NotReady, which is after the Lease's expiry.
+        // A forced deletion waits for NotReady in any case, because it can make a program run twice.
+        boolean open = now.node().filter(NodeFact::takesPods).isPresent();
+        found.add(Reason.NODE_STILL_READY, now.isForced() ? now.nodeReady() == ConditionStatus.TRUE : open);
         if (now.isForced()) {
             Limits.Cluster cluster = now.cluster();
             found.add(Reason.NODE_HAS_LIVE_MEMBERS, now.evidence().liveNeighbour());

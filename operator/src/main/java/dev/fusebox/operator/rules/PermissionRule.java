@@ -30,6 +30,13 @@ final class PermissionRule {
             boolean taken = node.marker().isEmpty() ? node.unschedulable() : kind != Action.Kind.REMEDIATION_TEMPLATE;
             found.add(Reason.ALREADY_CORDONED, now.onNode() && taken);
         });
+        if (removesPod && now.isKubeletSilent()) {
+            // When no new pod can follow, a removal would only end the old one once its node is back.
+            boolean freesName = now.policy().forceDelete()
+                    || now.policy().nodeAction() == RemediationPolicy.NodeAction.REMEDIATION_TEMPLATE;
+            found.add(Reason.NEEDS_FORCE_DELETE, pod.owner().kind().equals("StatefulSet") && !freesName);
+            found.add(Reason.POD_BOUND_TO_NODE, pod.owner().kind().equals("DaemonSet"));
+        }
         return found.all();
     }
 

@@ -40,7 +40,9 @@ public record Rehearsal(
         FAILED_APPLICATION,
         /** The node is well, and only the pod's peers see that it does not answer. */
         FROZEN_POD,
-        /** The node's Lease has expired. */
+        /** The pod does not answer its peers, and its kubelet reports a fault. */
+        FAULT_SEEN_BY_KUBELET,
+        /** The node's Lease has expired, and the node is NotReady. */
         LOST_NODE,
         /** The node runs, and has the spec's nodeConditions. The pod's agent reports the failure. */
         BAD_NODE,
@@ -143,7 +145,12 @@ public record Rehearsal(
     }
 
     private Optional<NodeFact> nodeAt(Scene scene, Step step) {
-        ConditionStatus ready = scene == Scene.LOST_NODE ? ConditionStatus.UNKNOWN : ConditionStatus.TRUE;
+        ConditionStatus ready =
+                switch (scene) {
+                    case LOST_NODE -> ConditionStatus.UNKNOWN;
+                    case FAULT_SEEN_BY_KUBELET -> ConditionStatus.FALSE;
+                    case FAILED_APPLICATION, FROZEN_POD, BAD_NODE, SURVIVOR -> ConditionStatus.TRUE;
+                };
         Set<String> faults = scene == Scene.BAD_NODE ? spec.remediation().nodeConditions() : Set.of();
         return node.map(now -> now.inState(ready, step == Step.POD_ON_TAINTED_NODE, faults));
     }
@@ -151,7 +158,7 @@ public record Rehearsal(
     private Evidence evidence(Scene scene) {
         Evidence.SelfReport own =
                 switch (scene) {
-                    case FROZEN_POD, LOST_NODE -> Evidence.SelfReport.NOTHING;
+                    case FROZEN_POD, FAULT_SEEN_BY_KUBELET, LOST_NODE -> Evidence.SelfReport.NOTHING;
                     case FAILED_APPLICATION, BAD_NODE -> Evidence.SelfReport.FAILED;
                     case SURVIVOR -> Evidence.SelfReport.BURNT;
                 };

@@ -26,8 +26,15 @@ public record RepairHistory(String resume, List<Entry> actions, boolean exhauste
 
     private static final int MAX_ENTRIES = 1_000;
 
+    /** Ends the id of an entry that continues a repair, and so counts against no budget. */
+    private static final String LATER_STEP = ".step";
+
     /** One action, with the UID of its pod or node. */
     public record Entry(String id, String action, String uid, Instant at) {
+        static Entry ofLaterStep(String repair, Action step, Instant at) {
+            return new Entry(repair + LATER_STEP, step.name(), step.uid(), at);
+        }
+
         /** Returns the parts of the id, if remediation.replace has made the entry. */
         public Optional<RemovalId> removal() {
             return RemovalId.parse(id);
@@ -61,10 +68,22 @@ public record RepairHistory(String resume, List<Entry> actions, boolean exhauste
         return within(RETRY_SECONDS, now).anyMatch(entry -> entry.id.equals(id));
     }
 
+    /** Returns whether the first or a later step of the repair was recorded lately. */
+    public boolean containsStepOf(String id, Instant now) {
+        return contains(id, now) || contains(id + LATER_STEP, now);
+    }
+
+    /** Returns whether the same action on the same object is recorded. */
+    boolean has(Entry step) {
+        return actions.stream().anyMatch(entry -> entry.action.equals(step.action) && entry.uid.equals(step.uid));
+    }
+
     /** Returns whether maxActions allows no further action. */
     public boolean isSpent(RemediationPolicy policy, Instant now) {
-        List<Optional<RemovalId>> ids =
-                within(policy.windowSeconds(), now).map(Entry::removal).toList();
+        List<Optional<RemovalId>> ids = within(policy.windowSeconds(), now)
+                .filter(entry -> !entry.id.endsWith(LATER_STEP))
+                .map(Entry::removal)
+                .toList();
         long removals = ids.stream()
                 .flatMap(Optional::stream)
                 .filter(id -> id.kind() != RemovalId.Kind.STAY)
@@ -125,7 +144,9 @@ public record RepairHistory(String resume, List<Entry> actions, boolean exhauste
                 .limit(MAX_ENTRIES)
                 .toList();
         return new RepairHistory(
-                resume, kept, !policy.replace() && new RepairHistory(resume, kept, false).isSpent(policy, added.at));
+                resume,
+                kept,
+                !policy.replace() && new RepairHistory(resume, kept, exhausted).isSpent(policy, added.at));
     }
 
     Stream<Entry> within(int seconds, Instant now) {

@@ -1,10 +1,11 @@
 package dev.fusebox.operator.rules;
 
-import dev.fusebox.operator.facts.RemediationPolicy;
 import dev.fusebox.operator.facts.ConditionStatus;
 import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.operator.facts.NodeFact;
+import dev.fusebox.operator.facts.NodeMark;
 import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.facts.RemediationPolicy;
 import dev.fusebox.operator.rules.Evidence.SelfReport;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -115,8 +116,12 @@ public record RepairSituation(
 
     @Override
     public String id() {
-        if (clearsDeadNode()) {
+        if (isNodeSilent()) {
             return deadNodeId(spec, pod.node());
+        }
+        Optional<String> closedBy = holdingRepair().filter(any -> !onNode && !isFate() && hasNodeFault());
+        if (closedBy.isPresent()) {
+            return closedBy.get();
         }
         String subject = isFate()
                 ? "fate"
@@ -124,7 +129,36 @@ public record RepairSituation(
         return hash(spec.uid() + "/" + epoch + "/" + subject);
     }
 
-    /** Returns the id that the removals of a group's pods from one dead node share, so that they are one repair. */
+    /** While a silent node has the mark of this repair, its failure lasts, however long ago it was counted. */
+    @Override
+    public boolean isCounted(RepairHistory stored) {
+        return stored.hasCounted(id(), now)
+                || (isNodeSilent() && holdingRepair().equals(Optional.of(id())));
+    }
+
+    /**
+     * A later step is recorded only if it evicts a pod from a node that Fusebox holds, because the next leader would
+     * otherwise take that eviction for a drain.
+     */
+    @Override
+    public Optional<RepairHistory.Entry> missingEntry(RepairHistory stored) {
+        if (!isCounted(stored)) {
+            return Situation.super.missingEntry(stored);
+        }
+        Action step = action();
+        boolean held = node.filter(known -> !known.marker().isEmpty()).isPresent();
+        return Optional.of(RepairHistory.Entry.ofLaterStep(id(), step, now))
+                .filter(entry -> held && step.kind() == Action.Kind.EVICT && !stored.has(entry));
+    }
+
+    /** Returns the id of the repair for which this group holds the node. */
+    private Optional<String> holdingRepair() {
+        return node.flatMap(known -> NodeMark.parse(known.marker()))
+                .filter(mark -> mark.group().equals(spec.key()))
+                .map(NodeMark::id);
+    }
+
+    /** Returns the id that a group's actions on a silent node and its pods share, so that they are one repair. */
     public static String deadNodeId(GroupSpec spec, String node) {
         return hash(spec.uid() + "/dead/" + node);
     }
@@ -168,9 +202,22 @@ public record RepairSituation(
         return evidence.lease().isStale() && evidence.selfReport() == SelfReport.NOTHING;
     }
 
-    /** Returns whether earlier probes count. Once a pod terminates, its controller may delete all that could probe it. */
+    /** Returns whether the kubelet has stopped reporting, so that it cannot confirm the end of a pod. */
+    boolean isKubeletSilent() {
+        return evidence.lease().isStale() || nodeReady() == ConditionStatus.UNKNOWN;
+    }
+
+    /** Returns whether the node's Lease has expired, and the node is not Ready. */
+    boolean isNodeDead() {
+        return evidence.lease() == Lease.EXPIRED && nodeReady() != ConditionStatus.TRUE;
+    }
+
+    /**
+     * Returns whether earlier probes count. Once a pod terminates, its controller may delete all that could probe it.
+     * They may have come from a single node, so they allow an action on the node only once it is dead.
+     */
     boolean restsOnEarlierProbes() {
-        return pod.ending() && evidence.silence() != Evidence.Silence.UNCONFIRMED;
+        return pod.ending() && evidence.silence() != Evidence.Silence.UNCONFIRMED && (!onNode || isNodeDead());
     }
 
     boolean isFate() {

@@ -64,6 +64,14 @@ public record ReplacementSituation(
         return removal.id().text();
     }
 
+    /** When nodeAction has just closed the pod's silent node, the replacement does not wait for the budget again. */
+    @Override
+    public boolean isCounted(RepairHistory stored) {
+        return stored.hasCounted(id(), now)
+                || (removal.ground() == Removal.Ground.SILENT_NODE
+                        && stored.contains(RepairSituation.deadNodeId(spec, pod.node()), now));
+    }
+
     @Override
     public String why() {
         return removal.ground().about(pod.name());

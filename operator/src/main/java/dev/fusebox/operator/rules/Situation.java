@@ -40,8 +40,19 @@ public sealed interface Situation permits RepairSituation, ReplacementSituation 
     /** Returns the action that the spec calls for. */
     Action action();
 
-    /** Returns the action's id. Every attempt, by any leader, has the same; so have all evictions after one burn. */
+    /** Returns the repair's id. Every step of it, and every attempt by any leader, has the same. */
     String id();
+
+    /** Returns whether the budget has counted the repair, so that this action neither waits for it nor uses it. */
+    default boolean isCounted(RepairHistory stored) {
+        return stored.hasCounted(id(), now());
+    }
+
+    /** Returns what the history must get before the action is carried out. */
+    default Optional<RepairHistory.Entry> missingEntry(RepairHistory stored) {
+        return Optional.of(new RepairHistory.Entry(id(), action().name(), action().uid(), now()))
+                .filter(entry -> !stored.contains(id(), now()));
+    }
 
     /** Returns the evidence for an allowed action, for users. */
     String why();

@@ -35,7 +35,7 @@ public final class TimingRule {
         found.add(Reason.LEDGER_UNKNOWN, now.history().isEmpty());
         now.history()
                 .map(stored -> stored.current(now.spec(), time))
-                .filter(history -> !history.hasCounted(now.id(), time))
+                .filter(history -> !now.isCounted(history))
                 .ifPresent(history -> {
                     history.againstBudget(policy, time).ifPresent(reason -> found.add(reason, true));
                     found.add(

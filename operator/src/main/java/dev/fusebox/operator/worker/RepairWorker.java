@@ -143,10 +143,10 @@ public record RepairWorker(KubernetesApi api, Orders orders, Supplier<Moment> cl
             return Result.DRY_RUN;
         }
         RepairHistory history = now.history().orElseThrow().current(now.spec(), now.now());
-        if (!history.contains(now.id(), now.now())) {
+        Optional<RepairHistory.Entry> entry = now.missingEntry(history);
+        if (entry.isPresent()) {
             requireFresh(task);
-            RepairHistory.Entry entry = new RepairHistory.Entry(now.id(), action.name(), action.uid(), now.now());
-            save(now.spec(), history.with(entry, now.policy()), group.version());
+            save(now.spec(), history.with(entry.get(), now.policy()), group.version());
         }
         requireFresh(task);
         LOG.info("group={} id={} {} of {}: {}", now.spec().key(), now.id(), action.name(), action.object(), now.why());
@@ -180,26 +180,32 @@ public record RepairWorker(KubernetesApi api, Orders orders, Supplier<Moment> cl
      * Fusebox's mark makes unready. A pod that is not ready by itself takes nothing from a budget.
      */
     private void requireBudget(Action.Kind kind, PodFact pod, Optional<NodeFact> node) throws Blocked {
-        boolean onReadyNode = node.filter(its -> its.ready() == ConditionStatus.TRUE).isPresent();
+        boolean onReadyNode =
+                node.filter(its -> its.ready() == ConditionStatus.TRUE).isPresent();
         boolean asks = pod.mark().isPresent()
                 ? onReadyNode && (kind == Action.Kind.RESTART || kind == Action.Kind.EVICT)
                 : kind == Action.Kind.RESTART;
         if (!asks || !pod.containers().start().ready()) {
             return;
         }
-        List<DisruptionBudget> budgets = api.budgets(pod.namespace()).orElseThrow(() -> new Blocked(Reason.READ_NOT_FRESH)).stream()
-                .filter(budget -> budget.selects(pod))
-                .toList();
+        List<DisruptionBudget> budgets =
+                api.budgets(pod.namespace()).orElseThrow(() -> new Blocked(Reason.READ_NOT_FRESH)).stream()
+                        .filter(budget -> budget.selects(pod))
+                        .toList();
         require(budgets.stream().allMatch(budget -> budget.spares(pod)), Reason.PDB_BLOCKED);
         // When the mark is new, the budget's controller may still count the pod.
-        Instant counted = pod.mark().map(mark -> mark.since().plusSeconds(BUDGET_LAG_SECONDS)).orElse(Instant.MIN);
+        Instant counted = pod.mark()
+                .map(mark -> mark.since().plusSeconds(BUDGET_LAG_SECONDS))
+                .orElse(Instant.MIN);
         require(budgets.isEmpty() || !clock.get().wall().isBefore(counted), Reason.READ_NOT_FRESH);
     }
 
     private void requireOtherEndpoints(PodFact pod) throws Blocked {
         MarkRequests.Services services = api.services(pod.namespace());
         require(services.answer() == Answer.DONE, Reason.READ_NOT_FRESH);
-        require(services.all().stream().noneMatch(service -> service.restsOn(pod.uid(), Set.of())), Reason.LAST_ENDPOINT);
+        require(
+                services.all().stream().noneMatch(service -> service.restsOn(pod.uid(), Set.of())),
+                Reason.LAST_ENDPOINT);
     }
 
     private Result order(Situation now) {

@@ -292,7 +292,7 @@ class JobForecasterTest {
         assertThat(job.outcome(FROZEN_POD)).isEqualTo(REPLACE);
 
         job.lastPod(pod -> pod.on("node-a"));
-        assertThat(job.outcomes()).startsWith(RESTART, REPORT, WAIT, WAIT);
+        assertThat(job.outcomes()).startsWith(RESTART, REPORT, WAIT, REPLACE);
     }
 
     @Test

@@ -121,7 +121,8 @@ class ServiceForecasterTest {
     @Test
     void dryRunPromisesNoRepairAndIsNoMistake() {
         withPassedCheck();
-        service.policy.mode(Mode.DRY_RUN).node(NodeAction.CORDON).actOnPeersOnly(true);
+        service.policy.mode(Mode.DRY_RUN).node(NodeAction.CORDON);
+        service.policy.actOnPeersOnly(true).forceDelete(true);
         assertThat(outcomes()).startsWith(NOTIFY, NOTIFY, NOTIFY, NOTIFY);
         assertThat(forecast(LOST_NODE).follows()).endsWith("DryRun only reports nodeAction and podAction.");
         assertThat(blocked()).isEmpty();
@@ -155,7 +156,7 @@ class ServiceForecasterTest {
     @Test
     void budgetThatDemandsAllPodsBlocksEvictionsAndMayHoldTheRestartOfAHungPod() {
         withPassedCheck();
-        service.policy.mode(Mode.ENFORCE);
+        service.allPods(pod -> pod.owner(TestingJob.DEPLOYMENT)).policy.mode(Mode.ENFORCE);
         service.budgets = Optional.of(List.of(new DisruptionBudget("all", List.of(), 3, 3, false, true, false, false)));
         assertThat(outcomes()).startsWith(RESTART, UNKNOWN);
         assertBlocked(LOST_NODE, Reason.PDB_BLOCKED);
@@ -195,15 +196,37 @@ class ServiceForecasterTest {
         assertThat(blocked()).containsExactly(new BlockedRepair("podAction Restart", Reason.NO_QUORUM));
 
         service.policy.node(NodeAction.CORDON);
-        assertThat(blocked()).containsExactly(new BlockedRepair("nodeAction Cordon", Reason.NO_QUORUM));
+        assertThat(blocked()).isEmpty();
+    }
+
+    @Test
+    void serviceOnTwoNodesIsRepairedAfterALostNodeButNotAfterAFreeze() {
+        service.lastPod(pod -> pod.on("node-a")).policy.mode(Mode.ENFORCE);
+        service.policy.node(NodeAction.CORDON).forceDelete(true).actOnPeersOnly(true);
+        assertThat(forecast(LOST_NODE).outcome()).isEqualTo(REPLACE);
+        assertThat(forecast(LOST_NODE).follows()).contains("cordons the node", "evicts the pod");
+        assertBlocked(FROZEN_POD, Reason.NO_QUORUM);
+        assertThat(blocked()).containsExactly(new BlockedRepair("actOnPeersOnly", Reason.NO_QUORUM));
+    }
+
+    @Test
+    void podOfADaemonSetStaysOnItsLostNode() {
+        service.allPods(pod -> pod.owner(new Owner("apps/v1", "DaemonSet", "store", "o1")));
+        service.policy.mode(Mode.ENFORCE).forceDelete(true);
+        assertBlocked(LOST_NODE, Reason.POD_BOUND_TO_NODE);
     }
 
     @Test
     void podOnALostNodeIsReplacedByADeploymentByForceOrByFencing() {
         service.policy.mode(Mode.ENFORCE);
+        assertThat(forecast(LOST_NODE).outcome()).isEqualTo(NOTIFY);
+        assertBlocked(LOST_NODE, Reason.NEEDS_FORCE_DELETE);
+
+        service.allPods(pod -> pod.owner(new Owner("postgresql.cnpg.io/v1", "Cluster", "store", "o1")));
         assertThat(forecast(LOST_NODE).outcome()).isEqualTo(WAIT);
         assertThat(forecast(LOST_NODE).improve()).contains("forceDelete");
 
+        service.allPods(pod -> pod.owner(STATEFUL_SET));
         service.policy.forceDelete(true);
         assertThat(forecast(LOST_NODE).outcome()).isEqualTo(REPLACE);
 

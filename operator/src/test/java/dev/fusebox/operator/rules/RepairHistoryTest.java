@@ -26,6 +26,30 @@ class RepairHistoryTest {
     }
 
     @Test
+    void evictionAfterACordonIsRecordedOnceAndUsesNoBudget() {
+        scene.policy.maxActions(2);
+        Situation eviction = scene.cordoned(20).situation();
+        RepairHistory.Entry step = eviction.missingEntry(current("")).orElseThrow();
+        RepairHistory both = current("").with(step, scene.policy.policy());
+
+        assertThat(both.actions()).extracting(RepairHistory.Entry::action).containsExactly("Evict", "Cordon");
+        assertThat(both.isSpent(scene.policy.policy(), Scene.NOW)).isFalse();
+        assertThat(both.containsStepOf(eviction.id(), Scene.NOW.plusSeconds(599)))
+                .isTrue();
+        assertThat(eviction.missingEntry(both)).isEmpty();
+        assertThat(scene.stuck().situation().missingEntry(both)).isEmpty();
+    }
+
+    @Test
+    void lateStepOfARepairLeavesTheBudgetExhausted() {
+        scene.policy.maxActions(1);
+        RepairHistory.Entry step =
+                scene.cordoned(4_000).situation().missingEntry(current("")).orElseThrow();
+
+        assertThat(current("").with(step, scene.policy.policy()).exhausted()).isTrue();
+    }
+
+    @Test
     void repairHistoryDropsOldEntriesAndClampsFutureOnesToNow() {
         scene.acted("old", 4_000).acted("recent", 100).acted("future", -100);
         assertThat(current("").actions())

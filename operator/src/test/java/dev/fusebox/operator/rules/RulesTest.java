@@ -116,6 +116,55 @@ class RulesTest {
     }
 
     @Test
+    void oneOtherNodeSufficesOnceTheLeaseHasExpiredAndTheNodeIsNotReady() {
+        allowed(s -> s.inPair());
+        allowed(s -> s.inPair().node());
+        allowed(s -> s.stuck().inPair().silence = Evidence.Silence.FENCED);
+        blocked("NoQuorum", s -> s.inPair().nodeReady = ConditionStatus.TRUE);
+        blocked("NoQuorum", s -> s.inPair().node().lease = Lease.HALF_EXPIRED);
+        blocked("NoQuorum", s -> s.inPair().probed(0, 0, 0));
+        blocked("NoFreshProbes", s -> s.inPair().probed(1, 0, 0));
+    }
+
+    @Test
+    void podIsNotRemovedFromASilentNodeUnlessAReplacementCanFollow() {
+        blocked("NeedsForceDelete", s -> s.ownedBy("StatefulSet"));
+        blocked("NeedsForceDelete", s -> s.ownedBy("StatefulSet").policy.pod(PodAction.DELETE));
+        blocked("NeedsForceDelete", s -> s.ownedBy("StatefulSet").failed().lease = Lease.HALF_EXPIRED);
+        blocked("NeedsForceDelete", s -> s.ownedBy("StatefulSet").inPair().lease = Lease.UNKNOWN);
+        allowed(s -> s.ownedBy("StatefulSet").held().policy.forceDelete(true));
+        allowed(s -> s.ownedBy("StatefulSet").fence().onNode = false);
+        allowed(s -> s.ownedBy("StatefulSet").frozen());
+        allowed(s -> s.ownedBy("StatefulSet").node());
+        blocked("PodBoundToNode", s -> s.ownedBy("DaemonSet").policy.forceDelete(true));
+        allowed(s -> s.ownedBy("DaemonSet").frozen());
+    }
+
+    @Test
+    void evictionFromAClosedNodeDoesNotWaitForNotReadyButAForcedDeletionDoes() {
+        blocked("NodeStillReady", s -> s.policy.forceDelete(true));
+        allowed(s -> s.held().policy.forceDelete(true));
+        allowed(s -> {
+            s.policy.forceDelete(true);
+            s.tainted = true;
+        });
+        blocked("LeaseNotExpired", s -> s.inJobSet().held().lease = Lease.HALF_EXPIRED);
+        blocked("NodeStillReady", s -> s.stuck().held().nodeReady = ConditionStatus.TRUE);
+    }
+
+    @Test
+    void laterStepsOfARepairNeitherWaitForTheIntervalNorNeedBudget() {
+        allowed(s -> s.cordoned(1).policy.maxActions(1));
+        allowed(s -> s.cordoned(1).stuck().epoch++);
+        allowed(s -> s.cordoned(3_000).policy.maxActions(1));
+        allowed(s -> s.failed().faulty().cordoned(1));
+        blocked("BudgetExhausted", s -> s.failed().faulty().cordoned(600).policy.maxActions(1));
+        blocked("TooSoon", s -> s.cordoned(1).failed());
+        blocked("TooSoon", s -> s.cordoned(1).pod.on("n2"));
+        blocked("TooSoon", s -> s.failed().faulty().cordoned(1).marker = "shop/other/1");
+    }
+
+    @Test
     void repairOfAnUnreachablePodNeedsASecondSourceOfEvidence() {
         blocked("PartitionSuspected", s -> s.partitioned());
         allowed(s -> s.partitioned().nodeReady = ConditionStatus.FALSE);
@@ -270,6 +319,7 @@ class RulesTest {
     @Test
     void earlierProbesCountOnlyForATerminatingPod() {
         allowed(s -> s.stuck().fence());
+        blocked("NoQuorum", s -> s.stuck().fence().nodeReady = ConditionStatus.TRUE);
         blocked("NoQuorum", s -> s.stuck().pod.ending(false));
     }
 

@@ -90,6 +90,31 @@ final class Scene {
         return this;
     }
 
+    /** The pod belongs to a workload of that kind. */
+    Scene ownedBy(String kind) {
+        pod.owner(new Owner("apps/v1", kind, "cart", "u"));
+        return this;
+    }
+
+    /** One other node confirms the failure, and Kubernetes has noticed the dead node. */
+    Scene inPair() {
+        nodeReady = ConditionStatus.UNKNOWN;
+        return probed(1, 1, 1);
+    }
+
+    /** Carries out nodeAction some time ago, as the worker does, and then asks about the pod. */
+    Scene cordoned(int secondsAgo) {
+        RepairHistory before = history.orElseThrow();
+        RepairHistory.Entry entry = node().situation().missingEntry(before).orElseThrow();
+        history = Optional.of(before.with(
+                new RepairHistory.Entry(entry.id(), entry.action(), entry.uid(), NOW.minusSeconds(secondsAgo)),
+                policy.policy()));
+        marker = "shop/cart/" + entry.id();
+        unschedulable = true;
+        onNode = false;
+        return this;
+    }
+
     /** The pod terminates, no member is left to probe it, and every rule just allows its forced deletion. */
     Scene stuck() {
         policy.forceDelete(true);

@@ -43,13 +43,21 @@ class SituationTest {
 
     @Test
     void repairIdDiffersBetweenFailuresAndIsStableWithinOne() {
-        Scene later = new Scene();
+        Scene later = new Scene().frozen();
         later.epoch++;
-        assertThat(List.of(new Scene(), later, new Scene().backingOff(1), new Scene().node(), new Scene().burnt()))
+        assertThat(List.of(
+                        new Scene(),
+                        new Scene().frozen(),
+                        later,
+                        new Scene().frozen().backingOff(1),
+                        new Scene().frozen().node(),
+                        new Scene().burnt()))
                 .map(scene -> scene.situation().id())
                 .doesNotHaveDuplicates();
-        assertThat(new Scene().node().backingOff(1).situation().id())
-                .isEqualTo(new Scene().node().situation().id());
+        assertThat(new Scene().frozen().node().backingOff(1).situation().id())
+                .isEqualTo(new Scene().frozen().node().situation().id());
+        assertThat(new Scene().node().situation().id())
+                .isEqualTo(new Scene().situation().id());
         assertThat(new Scene().burnt().backingOff(1).situation().id())
                 .isEqualTo(new Scene().burnt().situation().id());
     }
@@ -109,6 +117,12 @@ class SituationTest {
                         new Evidence.Probes(3, 2, 0, false, true),
                         new Evidence.Probes(1, 1, 0, false, false)))
                 .map(Evidence.Probes::confirmFailure)
+                .containsExactly(true, false, false);
+        assertThat(List.of(
+                        new Evidence.Probes(1, 1, 0, false, false),
+                        new Evidence.Probes(1, 1, 0, false, true),
+                        new Evidence.Probes(0, 0, 0, false, false)))
+                .map(Evidence.Probes::confirmFailureOnDeadNode)
                 .containsExactly(true, false, false);
     }
 }

@@ -85,8 +85,8 @@ class RemediationConditionsTest {
     @Test
     void blockedRepairMessageNamesThePodAndWhatToDo() {
         assertThat(allowed(Groups.view(Mode.ENFORCE, blocks("a", "NoQuorum"))).getMessage())
-                .startsWith("The repair for pod-a is blocked: fewer than two")
-                .endsWith("spread the group over three nodes.");
+                .startsWith("The repair for pod-a is blocked: two other nodes")
+                .endsWith("so Fusebox waits for that.");
     }
 
     @Test

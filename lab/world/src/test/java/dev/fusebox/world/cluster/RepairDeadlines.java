@@ -102,7 +102,7 @@ final class RepairDeadlines {
         // Kubernetes itself removes the pods of a deleted node.
         return world.api.has(pod.node.path)
                 && switch (policy.podAction()) {
-                    case NONE -> false;
+                    case NONE, MARK_UNREADY -> false;
                     case RESTART -> (pod.group.restartsInPlace && ownWord) || mayEvict;
                     case EVICT -> mayEvict;
                     case DELETE -> !onlyPeers;

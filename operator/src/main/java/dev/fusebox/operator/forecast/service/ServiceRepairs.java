@@ -124,13 +124,13 @@ public record ServiceRepairs(GroupSpec spec, GroupSetUp setUp, Rehearsal rules) 
 
     /**
      * Returns a rule only if podAction is blocked after all three faults: a failed health check (if the spec has one),
-     * a frozen pod and a lost node. The rule is the one that blocks it after the lost node.
+     * a lost node, and a silent pod whose fault its kubelet sees. The rule is the one that blocks it after the last.
      */
     private Optional<Reason> againstEveryPodAction() {
         boolean afterCheck = spec.application().isPresent()
                 && againstPodAction(Scene.FAILED_APPLICATION).isEmpty();
-        boolean afterFreeze = againstPodAction(Scene.FROZEN_POD).isEmpty();
-        return againstPodAction(Scene.LOST_NODE).filter(any -> !afterCheck && !afterFreeze);
+        boolean afterLoss = againstPodAction(Scene.LOST_NODE).isEmpty();
+        return againstPodAction(Scene.FAULT_SEEN_BY_KUBELET).filter(any -> !afterCheck && !afterLoss);
     }
 
     /** Returns what podAction would do. {@code condition} begins the sentence, as in "If that lasts, ". */

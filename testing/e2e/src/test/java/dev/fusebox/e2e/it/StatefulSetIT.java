@@ -7,6 +7,7 @@ import dev.fusebox.harness.cluster.SampleWorkload;
 import dev.fusebox.harness.cluster.Target;
 import dev.fusebox.harness.observe.GroupState;
 import java.time.Duration;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
@@ -15,15 +16,15 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Pods of StatefulSets on an unreachable node. An evicted pod keeps its name until the node returns, and the status
- * reports that. If the pod was deleted by force first, its replacement of the same name is left alone.
+ * Pods of StatefulSets on an unreachable node. Without forceDelete, Fusebox evicts none. A pod that a person deletes
+ * keeps its name until the node returns, and the status reports that. If a pod was deleted by force before its
+ * eviction, its replacement of the same name is left alone.
  */
 @Tag("long")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @ExtendWith(ClusterExtension.class)
 class StatefulSetIT {
     private static final int MEMBERS = 3;
-    private static final Duration REPAIR_TIMEOUT = TestGroup.TIMEOUT;
     private static final Duration OBSERVATION = Duration.ofSeconds(60);
 
     private final ClusterFixture fixture;
@@ -32,17 +33,19 @@ class StatefulSetIT {
 
     StatefulSetIT(ClusterFixture fixture) {
         this.fixture = fixture;
-        this.marked = group("e2e-stateful");
-        this.replaced = group("e2e-recreated");
+        this.marked = group("e2e-stateful", false);
+        this.replaced = group("e2e-recreated", true);
     }
 
-    private TestGroup group(String namespace) {
+    private TestGroup group(String namespace, boolean forceDelete) {
+        Map<String, Object> settings = Remediation.enforce("Evict", "None");
+        settings.put("forceDelete", forceDelete);
         return new TestGroup(
                 fixture,
                 namespace,
                 MEMBERS,
                 SampleWorkload.Owner.STATEFUL_SET,
-                Remediation.spec(spec -> spec.put("remediation", Remediation.enforce("Evict", "None"))));
+                Remediation.spec(spec -> spec.put("remediation", settings)));
     }
 
     @Test
@@ -56,13 +59,19 @@ class StatefulSetIT {
         MemberPod removed = on(node, replaced);
         try {
             fixture.cluster().cut(new Target.Node(node));
-            // The eviction is now waiting only for the node's Lease.
+            // The eviction is now waiting for the node's Lease.
             new Remediation(replaced).awaitBlockedBy("LeaseNotExpired");
             schedulable(node, false);
             replaced.workload.forceDeletePod(removed.name());
 
-            Remediation.await("marked", REPAIR_TIMEOUT, () -> assertThat(remediation.isDeleted(lost))
-                    .isTrue());
+            remediation.awaitBlockedBy("NeedsForceDelete");
+            remediation.assertNothingIsDoneFor(OBSERVATION);
+            fixture.access()
+                    .client()
+                    .pods()
+                    .inNamespace(marked.workload.namespace())
+                    .withName(lost.name())
+                    .delete();
             GroupState stalled = marked.watch.await(
                     "said to be stalled",
                     state -> state.condition("Stalled").reason().equals("ReplacementsCannotStart"),
