@@ -37,7 +37,7 @@ record Outcome(
             } catch (RuntimeException | AssertionError defect) {
                 throw new AssertionError(story + run.timeline(), defect);
             }
-            referee.compareRequests(twin.service);
+            referee.compareRequests(twin.service, run.failedByHangsThatMissed(twin));
             timelines.accept("without Fusebox:" + twin.timeline() + "\nwith Fusebox:" + run.timeline());
             return new Outcome(
                     story,

@@ -90,7 +90,7 @@ record ServiceFault(int second, Kind kind, int member, int amount) {
     }
 
     /** Chooses by index, so that the fault hits the same member of a service and of its twin. */
-    private Optional<ServicePod> target(Service service) {
+    Optional<ServicePod> target(Service service) {
         List<ServicePod> live = service.pods().stream()
                 .filter(pod -> !pod.isDeleted())
                 .sorted(Comparator.comparingInt(pod -> pod.index))

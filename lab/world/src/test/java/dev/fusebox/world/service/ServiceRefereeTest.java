@@ -156,7 +156,7 @@ class ServiceRefereeTest {
         world.run(70);
         try (ServiceRun twin = new ServiceRun(new Story(0, spec, List.of()), false)) {
             twin.runUntil(150);
-            referee.compareRequests(twin.service);
+            referee.compareRequests(twin.service, 0);
         }
 
         assertThat(service.endpoints.getFirst().failedRequests()).isBetween(490 / 3, 520 / 3);

@@ -3,9 +3,12 @@ package dev.fusebox.world.service;
 import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.world.cluster.World;
 import dev.fusebox.world.service.model.Endpoints;
+import dev.fusebox.world.service.model.Server;
 import dev.fusebox.world.service.model.Service;
 import dev.fusebox.world.service.model.ServicePod;
 import java.util.BitSet;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 
 /** Plays a story in one world, with or without Fusebox, and notes when the service has its quorum. */
@@ -24,7 +27,11 @@ final class ServiceRun implements AutoCloseable {
     private final Story story;
     private final World world;
     private final BitSet quorum = new BitSet();
+    private final Map<ServiceFault, Hang> hangs = new HashMap<>();
     private int lastFaultSecond;
+
+    /** A fault that hangs a server, with the requests that had failed at its pod before. */
+    private record Hang(ServicePod pod, boolean hungAlready, int failedBefore) {}
 
     ServiceRun(Story story, boolean withFusebox) {
         this.story = story;
@@ -33,9 +40,33 @@ final class ServiceRun implements AutoCloseable {
         double warmUp = WARM_UP_SECONDS - world.now();
         world.after(warmUp, () -> service.hasData = true);
         for (ServiceFault fault : story.faults()) {
-            world.after(warmUp + fault.second(), () -> fault.inject(service));
+            world.after(warmUp + fault.second(), () -> inject(fault));
             lastFaultSecond = Math.max(lastFaultSecond, WARM_UP_SECONDS + fault.lastSecond());
         }
+    }
+
+    private void inject(ServiceFault fault) {
+        fault.target(service).filter(any -> fault.kind() == ServiceFault.Kind.HANG).ifPresent(pod -> {
+            boolean hung = pod.main.server().filter(Server::hangs).isPresent();
+            hangs.put(fault, new Hang(pod, hung, service.endpoints.getFirst().failedRequestsAt(pod)));
+        });
+        fault.inject(service);
+    }
+
+    /**
+     * Returns the requests to the Service of all members that a further hang of a repaired server has failed. When the
+     * twin's server still hangs from the first one, the twin does not meet that fault.
+     */
+    int failedByHangsThatMissed(ServiceRun twin) {
+        Map<ServicePod, Integer> byPod = new HashMap<>();
+        hangs.forEach((fault, own) -> {
+            Hang twins = twin.hangs.get(fault);
+            if (!own.hungAlready() && twins != null && twins.hungAlready()) {
+                int since = service.endpoints.getFirst().failedRequestsAt(own.pod()) - own.failedBefore();
+                byPod.merge(own.pod(), since, Math::max);
+            }
+        });
+        return byPod.values().stream().mapToInt(Integer::intValue).sum();
     }
 
     /** Runs until the faults are over, no member starts and the condition is false, for an hour at most. */

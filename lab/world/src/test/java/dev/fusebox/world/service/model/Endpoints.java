@@ -1,6 +1,8 @@
 package dev.fusebox.world.service.model;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -15,6 +17,7 @@ public final class Endpoints {
     public final String name;
     private final Service service;
     private final Predicate<ServicePod> selector;
+    private final Map<ServicePod, Double> failedByPod = new HashMap<>();
     private String written = "";
     private List<ServicePod> published = List.of();
     private List<ServicePod> routes = List.of();
@@ -48,6 +51,11 @@ public final class Endpoints {
     /** Returns how many requests have failed since the service has data. */
     public int failedRequests() {
         return (int) Math.round(failedRequests);
+    }
+
+    /** Returns how many of those requests went to that pod. */
+    public int failedRequestsAt(ServicePod pod) {
+        return (int) Math.round(failedByPod.getOrDefault(pod, 0.0));
     }
 
     /** Stores the EndpointSlice if it has changed. */
@@ -101,8 +109,13 @@ public final class Endpoints {
     /** Counts the chance that this connection fails, so that luck with kube-proxy's choice decides no comparison. */
     private void connect() {
         if (service.hasData) {
-            double failing = routes.stream().filter(pod -> !pod.serves()).count();
-            failedRequests += routes.isEmpty() ? 1 : failing / routes.size();
+            failedRequests += routes.isEmpty() ? 1 : 0;
+            for (ServicePod pod : routes) {
+                if (!pod.serves()) {
+                    failedRequests += 1.0 / routes.size();
+                    failedByPod.merge(pod, 1.0 / routes.size(), Double::sum);
+                }
+            }
         }
         service.world.after(CONNECTION_PERIOD_SECONDS, this::connect);
     }

@@ -44,12 +44,16 @@ public final class ServiceReferee {
                 .toList();
     }
 
-    /** Compares each client's failed requests with those of the twin, which has run for as long. */
-    public void compareRequests(Service twin) {
+    /**
+     * Compares each client's failed requests with those of the twin, which has run for as long.
+     *
+     * @param unmatched the requests to the Service of all members that failed by faults which the twin did not meet
+     */
+    public void compareRequests(Service twin, int unmatched) {
         for (int i = 0; i < service.endpoints.size(); i++) {
             Endpoints own = service.endpoints.get(i);
             int twins = twin.endpoints.get(i).failedRequests();
-            if (own.failedRequests() > twins + twins / 10 + 10) {
+            if (own.failedRequests() - (i == 0 ? unmatched : 0) > twins + twins / 10 + 10) {
                 violation(
                         Rule.FAILS_REQUESTS,
                         own.failedRequests() + " requests to " + own.name + " fail, and " + twins + " in the twin");
