@@ -23,6 +23,7 @@ ENVIRONMENTS = "tools/frameworks-packages; tools/vllm-environment; tools/oldest-
 
 MODULES = "operator agent core api identity client/java testing/sample testing/cluster/harness"
 SOURCES = "checks checks/chart checks/manual quickstart training/referees measure/jobset measure/rivals"
+DATABASES = {"redis-server", "postgresql", "mariadb-server", "nats-server"}
 PAGES = "checks/page checks/dashboard"
 LOOPBACK = "compat checks/agent checks/demo training/loopback"
 
@@ -108,7 +109,7 @@ _SUITES = [
     Suite("build-releases", BUILD_RELEASES, frozenset(AGENT | HISTORY), has_tests=False),
     Suite("build-controllers", f"{BUILD_CLUSTER} --controllers all", frozenset(CLUSTER), has_tests=False),
     Suite("downloads", f"{DOWNLOADS}; {ENVIRONMENTS}", frozenset(AGENT | NODE | {"micromamba"}), has_tests=False),
-    junit("long-modules", "core agent operator", set(), suffix="Test"),
+    junit("long-modules", "core agent operator", DATABASES, suffix="Test"),
     in_idle_time(junit("long-seeds", "lab lab/world", set(), suffix="Test")),
     go("long-fusebox-run", "run", AGENT, "-run=BesideBusyLoops ./cmd/fusebox-run -long"),
     go("long-cgroup-v2", "run", AGENT | {"user-mode-linux", "iproute2"}, "-tags=long -run=CgroupV2 ./cmd/fusebox-run"),

@@ -33,6 +33,11 @@ func TestObjectIsRefusedWithItsFieldExactlyIfItBreaksItsDefinition(t *testing.T)
 		{group + "remediation: {maxUnhealthy: 3}}", ""},
 		{group + "remediation: {maxUnhealthy: 200%}}", "maxUnhealthy"},
 		{group + "detection: {application: {}}}", "spec.detection.application: "},
+		{group + `detection: {application: {tcpSocket: {port: 1, send: '\0\xd2\\\r\n', expect: "N|a b\r\n"}}}}`, ""},
+		{group + `detection: {application: {tcpSocket: {port: 1, send: PING}}}}`, "send needs expect"},
+		{group + `detection: {application: {tcpSocket: {port: 1, send: "\xd2", expect: ok}}}}`, "in single quotes"},
+		{group + `detection: {application: {tcpSocket: {port: 1, expect: '\x2'}}}}`, "expect takes ASCII text"},
+		{group + `detection: {application: {tcpSocket: {port: 1, expect: 'a||b'}}}}`, "both sides of each bar"},
 	} {
 		documents, err := manifest.Parse([]byte("{apiVersion: fusebox.dev/v1alpha1, " + c.text + "}"))
 		if err != nil {

@@ -182,17 +182,50 @@ spec:
                           \ without one is a failed check. Write it as progress: {}."
                         type: "object"
                       tcpSocket:
-                        description: "Connects to 127.0.0.1; an accepted connection\
-                          \ passes."
+                        description: "Connects to 127.0.0.1. Without expect, an accepted\
+                          \ connection passes, even if the server hangs."
                         properties:
+                          expect:
+                            description: "Text that the first 4096 bytes of the answer\
+                              \ must contain, written like send. A vertical bar separates\
+                              \ alternatives. It is no regular expression."
+                            maxLength: 1024
+                            minLength: 1
+                            type: "string"
+                            x-kubernetes-validations:
+                            - message: "expect takes ASCII text with the escapes \\\
+                                r, \\n, \\0, \\\\ and \\xFF: write other bytes so,\
+                                \ in single quotes"
+                              rule: "self.matches(r'^([\\t\\n\\r -\\[\\]-~]|\\\\[0nr\\\
+                                \\]|\\\\x[0-9a-fA-F]{2})*$')"
+                            - message: "expect needs text on both sides of each bar:\
+                                \ remove the extra bar"
+                              rule: "!self.startsWith('|') && !self.endsWith('|')\
+                                \ && !self.contains('||')"
                           port:
                             description: "Port of the application. 1 to 65535."
                             maximum: 65535.0
                             minimum: 1.0
                             type: "integer"
+                          send:
+                            description: "Text to send first, with escapes for other\
+                              \ bytes. At most 1024 characters."
+                            maxLength: 1024
+                            minLength: 1
+                            type: "string"
+                            x-kubernetes-validations:
+                            - message: "send takes ASCII text with the escapes \\\
+                                r, \\n, \\0, \\\\ and \\xFF: write other bytes so,\
+                                \ in single quotes"
+                              rule: "self.matches(r'^([\\t\\n\\r -\\[\\]-~]|\\\\[0nr\\\
+                                \\]|\\\\x[0-9a-fA-F]{2})*$')"
                         required:
                         - "port"
                         type: "object"
+                        x-kubernetes-validations:
+                        - message: "send needs expect, because a server that hangs\
+                            \ still accepts bytes: add a part of its answer"
+                          rule: "!has(self.send) || has(self.expect)"
                       timeoutMilliseconds:
                         default: 500
                         description: "A check that takes longer fails. Not used by\

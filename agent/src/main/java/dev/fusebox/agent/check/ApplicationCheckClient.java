@@ -31,6 +31,7 @@ import java.util.function.Consumer;
 public final class ApplicationCheckClient implements CheckAttempt {
     private static final int MAX_THREADS = 8;
     private static final int MAX_STATUS_LINE = 64;
+    private static final int MAX_ANSWER_BYTES = 4_096;
     private static final byte[] SERVING = {8, 1};
     private static final MethodDescriptor<byte[], byte[]> HEALTH = MethodDescriptor.<byte[], byte[]>newBuilder()
             .setType(MethodDescriptor.MethodType.UNARY)
@@ -56,7 +57,8 @@ public final class ApplicationCheckClient implements CheckAttempt {
         switch (kind) {
             case ApplicationCheck.HttpGet get ->
                 onSocket(get.port(), timeoutMilliseconds, healthy, socket -> respondsOk(socket, get));
-            case ApplicationCheck.TcpPort tcp -> onSocket(tcp.port(), timeoutMilliseconds, healthy, socket -> true);
+            case ApplicationCheck.TcpPort tcp ->
+                onSocket(tcp.port(), timeoutMilliseconds, healthy, socket -> answers(socket, tcp));
             case ApplicationCheck.GrpcPort grpc -> health(grpc.port(), timeoutMilliseconds, healthy);
             case ApplicationCheck.Progress progress -> healthy.accept(false);
         }
@@ -110,6 +112,27 @@ public final class ApplicationCheckClient implements CheckAttempt {
         byte[] start = socket.getInputStream().readNBytes("HTTP/1.1 200".length());
         String line = new String(start, 0, Math.min(start.length, MAX_STATUS_LINE), StandardCharsets.US_ASCII);
         return line.matches("HTTP/1\\.[01] [23][0-9][0-9]");
+    }
+
+    /** Reads until the answer matches, ends or reaches its limit. The deadline ends a read by closing the socket. */
+    private static boolean answers(Socket socket, ApplicationCheck.TcpPort tcp) throws IOException {
+        if (tcp.expect().isEmpty()) {
+            return true;
+        }
+        socket.getOutputStream().write(tcp.send().getBytes(StandardCharsets.ISO_8859_1));
+        byte[] answer = new byte[MAX_ANSWER_BYTES];
+        int length = 0;
+        while (length < answer.length) {
+            int read = socket.getInputStream().read(answer, length, answer.length - length);
+            if (read < 0) {
+                return false;
+            }
+            length += read;
+            if (tcp.expect().stream().anyMatch(new String(answer, 0, length, StandardCharsets.ISO_8859_1)::contains)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static void close(Socket socket) {

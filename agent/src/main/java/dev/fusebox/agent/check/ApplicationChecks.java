@@ -235,7 +235,8 @@ public final class ApplicationChecks {
             String what =
                     switch (check.kind()) {
                         case ApplicationCheck.HttpGet get -> "GET " + get.path() + " on port " + get.port();
-                        case ApplicationCheck.TcpPort tcp -> "connecting to port " + tcp.port();
+                        case ApplicationCheck.TcpPort tcp ->
+                            (tcp.expect().isEmpty() ? "connecting to port " : "the answer on port ") + tcp.port();
                         case ApplicationCheck.GrpcPort grpc -> "gRPC health on port " + grpc.port();
                         case ApplicationCheck.Progress ignored -> "progress";
                     };

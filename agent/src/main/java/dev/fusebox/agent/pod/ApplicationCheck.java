@@ -1,5 +1,7 @@
 package dev.fusebox.agent.pod;
 
+import java.util.List;
+
 /**
  * The settings of an application check: {@code FailureGroup.spec.detection.application}.
  *
@@ -36,10 +38,29 @@ public record ApplicationCheck(Kind kind, int periodMilliseconds, int timeoutMil
         }
     }
 
-    /** A TCP connection to 127.0.0.1; succeeds if it is accepted. */
-    public record TcpPort(int port) implements Kind {
+    /**
+     * A TCP connection to 127.0.0.1. Each character of the texts stands for one byte, as in ISO 8859-1.
+     *
+     * @param send what is sent once the connection is open, at most 1024 bytes
+     * @param expect the answer must contain one of these, which have at most 1024 bytes together; without any, an
+     *     accepted connection succeeds
+     */
+    public record TcpPort(int port, String send, List<String> expect) implements Kind {
+        private static final int MAX_BYTES = 1_024;
+
         public TcpPort {
             RangeCheck.check("port of the application check", port, 1, 65_535);
+            RangeCheck.check("bytes that the application check sends", send.length(), 0, MAX_BYTES);
+            if (expect.stream().anyMatch(String::isEmpty)
+                    || String.join("", expect).length() > MAX_BYTES) {
+                throw new IllegalArgumentException("the application check must expect 1 to 1024 bytes");
+            }
+            expect = List.copyOf(expect);
+        }
+
+        /** A bare connection. */
+        public TcpPort(int port) {
+            this(port, "", List.of());
         }
     }
 

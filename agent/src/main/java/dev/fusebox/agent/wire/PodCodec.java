@@ -1,11 +1,13 @@
 package dev.fusebox.agent.wire;
 
+import com.google.protobuf.ByteString;
 import dev.fusebox.agent.pod.ApplicationCheck;
 import dev.fusebox.agent.pod.PodRules;
 import dev.fusebox.agent.pod.RestartOrder;
 import dev.fusebox.agent.pod.RestartRule;
 import dev.fusebox.proto.v1.Fate;
 import dev.fusebox.proto.v1.Roster;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
@@ -70,7 +72,13 @@ public final class PodCodec {
                                 .setPath(get.path())
                                 .setPort(get.port()))
                         .build();
-            case ApplicationCheck.TcpPort tcp -> wire.setTcpPort(tcp.port()).build();
+            case ApplicationCheck.TcpPort tcp ->
+                wire.setTcpPort(tcp.port())
+                        .setTcpSend(ByteString.copyFrom(tcp.send(), StandardCharsets.ISO_8859_1))
+                        .addAllTcpExpect(tcp.expect().stream()
+                                .map(text -> ByteString.copyFrom(text, StandardCharsets.ISO_8859_1))
+                                .toList())
+                        .build();
             case ApplicationCheck.GrpcPort grpc -> wire.setGrpcPort(grpc.port()).build();
             case ApplicationCheck.Progress progress -> wire.setProgress(true).build();
         };
@@ -82,7 +90,13 @@ public final class PodCodec {
                     case HTTP_GET ->
                         new ApplicationCheck.HttpGet(
                                 wire.getHttpGet().getPath(), wire.getHttpGet().getPort());
-                    case TCP_PORT -> new ApplicationCheck.TcpPort(wire.getTcpPort());
+                    case TCP_PORT ->
+                        new ApplicationCheck.TcpPort(
+                                wire.getTcpPort(),
+                                wire.getTcpSend().toString(StandardCharsets.ISO_8859_1),
+                                wire.getTcpExpectList().stream()
+                                        .map(bytes -> bytes.toString(StandardCharsets.ISO_8859_1))
+                                        .toList());
                     case GRPC_PORT -> new ApplicationCheck.GrpcPort(wire.getGrpcPort());
                     case PROGRESS -> {
                         if (!wire.getProgress()) {

@@ -31,6 +31,7 @@ class PodCodecTest {
         return Stream.of(
                         new ApplicationCheck.HttpGet("/healthz?full", 8_080),
                         new ApplicationCheck.TcpPort(1),
+                        new ApplicationCheck.TcpPort(1, "\0\377", List.of("N", "\200")),
                         new ApplicationCheck.GrpcPort(65_535),
                         new ApplicationCheck.Progress())
                 .map(kind -> new PodRules(G, true, ALLOWED, Optional.of(new ApplicationCheck(kind, 1_000, 500, 3))));

@@ -24,8 +24,9 @@ public final class ApplicationSpec {
     @JsonPropertyDescription("Sends a GET to 127.0.0.1; 200 to 399 passes.")
     public HttpGet httpGet;
 
-    @JsonPropertyDescription("Connects to 127.0.0.1; an accepted connection passes.")
-    public Port tcpSocket;
+    @JsonPropertyDescription(
+            "Connects to 127.0.0.1. Without expect, an accepted connection passes, even if the server hangs.")
+    public TcpSocket tcpSocket;
 
     @JsonPropertyDescription("Calls grpc.health.v1.Health on 127.0.0.1; SERVING passes.")
     public Port grpc;
@@ -68,6 +69,38 @@ public final class ApplicationSpec {
         @Max(65_535)
         @JsonPropertyDescription("Port of the application. 1 to 65535.")
         public Integer port;
+    }
+
+    /** A TCP check. Bytes are written as escapes, because kubectl cannot print some control characters as YAML. */
+    @ValidationRule(
+            value = "!has(self.send) || has(self.expect)",
+            message = "send needs expect, because a server that hangs still accepts bytes: add a part of its answer")
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public static final class TcpSocket {
+        private static final String IS_ESCAPED =
+                "self.matches(r'^([\\t\\n\\r -\\[\\]-~]|\\\\[0nr\\\\]|\\\\x[0-9a-fA-F]{2})*$')";
+        private static final String HOW_TO_ESCAPE =
+                " takes ASCII text with the escapes \\r, \\n, \\0, \\\\ and \\xFF: write other bytes so, in single quotes";
+
+        @Required
+        @Min(1)
+        @Max(65_535)
+        @JsonPropertyDescription("Port of the application. 1 to 65535.")
+        public Integer port;
+
+        @Size(min = 1, max = 1_024)
+        @ValidationRule(value = IS_ESCAPED, message = "send" + HOW_TO_ESCAPE)
+        @JsonPropertyDescription("Text to send first, with escapes for other bytes. At most 1024 characters.")
+        public String send;
+
+        @Size(min = 1, max = 1_024)
+        @ValidationRule(value = IS_ESCAPED, message = "expect" + HOW_TO_ESCAPE)
+        @ValidationRule(
+                value = "!self.startsWith('|') && !self.endsWith('|') && !self.contains('||')",
+                message = "expect needs text on both sides of each bar: remove the extra bar")
+        @JsonPropertyDescription("Text that the first 4096 bytes of the answer must contain, written like send."
+                + " A vertical bar separates alternatives. It is no regular expression.")
+        public String expect;
     }
 
     /** A port on the loopback address. */

@@ -1,13 +1,18 @@
 package dev.fusebox.operator.kubernetes.readers;
 
+import com.google.protobuf.ByteString;
 import dev.fusebox.api.v1alpha1.ApplicationSpec;
 import dev.fusebox.proto.v1.ApplicationCheck;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Converts {@code spec.detection.application} into the check that is sent to agents. Pure. */
 final class ApplicationSpecReader {
+    private static final Pattern ONE_BYTE = Pattern.compile("[\\t\\n\\r -\\[\\]-~]|\\\\[0nr\\\\]|\\\\x[0-9a-fA-F]{2}");
+
     private ApplicationSpecReader() {}
 
     /**
@@ -43,13 +48,45 @@ final class ApplicationSpecReader {
                     .setPath(spec.httpGet.path)
                     .setPort(port(spec.httpGet.port)));
         } else if (spec.tcpSocket != null) {
-            check.setTcpPort(port(spec.tcpSocket.port));
+            readTcp(spec.tcpSocket, check);
         } else if (spec.grpc != null) {
             check.setGrpcPort(port(spec.grpc.port));
         } else {
             check.setProgress(true);
         }
         return Optional.of(check.build());
+    }
+
+    private static void readTcp(ApplicationSpec.TcpSocket tcp, ApplicationCheck.Builder check) {
+        check.setTcpPort(port(tcp.port));
+        if (tcp.send != null) {
+            require(tcp.expect != null, "needs expect beside send in tcpSocket");
+            check.setTcpSend(bytes(tcp.send));
+        }
+        if (tcp.expect != null) {
+            for (String alternative : tcp.expect.split("\\|", -1)) {
+                check.addTcpExpect(bytes(alternative));
+            }
+        }
+    }
+
+    /** Returns the bytes that a text with escapes stands for. */
+    private static ByteString bytes(String text) {
+        require(!text.isEmpty(), "needs some text in send, and in each alternative of expect");
+        ByteString.Output bytes = ByteString.newOutput();
+        Matcher next = ONE_BYTE.matcher(text);
+        for (int at = 0; at < text.length(); at = next.end()) {
+            require(next.region(at, text.length()).lookingAt(), "needs ASCII text and valid escapes in tcpSocket");
+            String written = next.group();
+            bytes.write(
+                    switch (written) {
+                        case "\\0" -> 0;
+                        case "\\n" -> '\n';
+                        case "\\r" -> '\r';
+                        default -> written.startsWith("\\x") ? Integer.parseInt(written, 2, 4, 16) : written.charAt(0);
+                    });
+        }
+        return bytes.toByteString();
     }
 
     private static int port(@Nullable Integer port) {

@@ -254,7 +254,7 @@ class SpecReaderTest {
                         .setTimeoutMilliseconds(500)
                         .setFailureThreshold(3)
                         .build());
-        assertThat(check(a -> a.tcpSocket = port(5432)).getTcpPort()).isEqualTo(5432);
+        assertThat(check(a -> a.tcpSocket = tcp(5432)).getTcpPort()).isEqualTo(5432);
         assertThat(check(a -> a.grpc = port(9000)).getGrpcPort()).isEqualTo(9000);
     }
 
@@ -276,7 +276,7 @@ class SpecReaderTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> check(a -> {
                     a.grpc = port(1);
-                    a.tcpSocket = port(2);
+                    a.tcpSocket = tcp(2);
                 }))
                 .withMessageContaining("exactly one");
         assertThatIllegalArgumentException()
@@ -301,6 +301,29 @@ class SpecReaderTest {
         http.path = path;
         http.port = port;
         return http;
+    }
+
+    @Test
+    void escapesOfATcpCheckBecomeBytesAndABarSeparatesAlternatives() {
+        ApplicationSpec.TcpSocket tcp = tcp(1);
+        tcp.send = "a|\r\n\\r\\n\\0\\\\\\xd2\\x7C";
+        tcp.expect = "N|\\x7c";
+        assertThat(check(a -> a.tcpSocket = tcp).getTcpSend().toByteArray())
+                .containsExactly('a', '|', 13, 10, 13, 10, 0, '\\', 0xd2, '|');
+        assertThat(check(a -> a.tcpSocket = tcp).getTcpExpectList())
+                .extracting(bytes -> bytes.toStringUtf8())
+                .containsExactly("N", "|");
+
+        for (String bad : new String[] {"N|", "\\x7", "\\q", "é"}) {
+            tcp.expect = bad;
+            assertThatIllegalArgumentException().isThrownBy(() -> check(a -> a.tcpSocket = tcp));
+        }
+    }
+
+    private static ApplicationSpec.TcpSocket tcp(int port) {
+        ApplicationSpec.TcpSocket tcp = new ApplicationSpec.TcpSocket();
+        tcp.port = port;
+        return tcp;
     }
 
     private static ApplicationSpec.Port port(int number) {
