@@ -19,6 +19,7 @@ var (
 	ConfigMaps  = schema.GroupVersionResource{Version: "v1", Resource: "configmaps"}
 	Namespaces  = schema.GroupVersionResource{Version: "v1", Resource: "namespaces"}
 	Pods        = schema.GroupVersionResource{Version: "v1", Resource: "pods"}
+	Services    = schema.GroupVersionResource{Version: "v1", Resource: "services"}
 	Deployments = schema.GroupVersionResource{Group: "apps", Version: "v1", Resource: "deployments"}
 
 	ClusterRoles = schema.GroupVersionResource{Group: "rbac.authorization.k8s.io", Version: "v1", Resource: "clusterroles"}

@@ -204,6 +204,15 @@ func (r *workloadReader) lint(ctx context.Context) {
 	for _, preview := range inject.Previews(r.object.Object, settings, around.Namespace) {
 		r.facts.Templates = append(r.facts.Templates, preview.PodTemplateSpec)
 	}
+	if lint.DependsOnServices(r.object.Object, around) {
+		services, err := r.client.List(ctx, cluster.Services, r.facts.Namespace, "")
+		if err != nil {
+			r.unknown("The Services of the namespace", refused(err, "list them"))
+		}
+		for _, each := range services {
+			around.Neighbours = append(around.Neighbours, each.Object)
+		}
+	}
 	r.facts.HasOwnGroup = lint.HasOwnGroup(r.object.Object, around)
 	r.facts.Notes = lint.OutageNotes(r.object.Object, around)
 	findings := lint.Object(r.object.Object, around)

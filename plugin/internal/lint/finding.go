@@ -51,18 +51,19 @@ const (
 
 // The reasons that only a manifest shows.
 const (
-	EndsLate           Reason = "EndsLate"
-	GroupLabelMissing  Reason = "GroupLabelMissing"
-	InitContainerWaits Reason = "InitContainerWaits"
-	InvalidObject      Reason = "InvalidObject"
-	InvalidOption      Reason = "InvalidOption"
-	MinMembersTooHigh  Reason = "MinMembersTooHigh"
-	MisplacedLabel     Reason = "MisplacedLabel"
-	MistypedKey        Reason = "MistypedKey"
-	MistypedValue      Reason = "MistypedValue"
-	ScriptHidesCrash   Reason = "ScriptHidesCrash"
-	SelectorMismatch   Reason = "SelectorMismatch"
-	Unreadable         Reason = "Unreadable"
+	EndsLate               Reason = "EndsLate"
+	GroupLabelMissing      Reason = "GroupLabelMissing"
+	InitContainerWaits     Reason = "InitContainerWaits"
+	InvalidObject          Reason = "InvalidObject"
+	InvalidOption          Reason = "InvalidOption"
+	MinMembersTooHigh      Reason = "MinMembersTooHigh"
+	MisplacedLabel         Reason = "MisplacedLabel"
+	MistypedKey            Reason = "MistypedKey"
+	MistypedValue          Reason = "MistypedValue"
+	ScriptHidesCrash       Reason = "ScriptHidesCrash"
+	SelectorMismatch       Reason = "SelectorMismatch"
+	ServiceKeepsFailedPods Reason = "ServiceKeepsFailedPods"
+	Unreadable             Reason = "Unreadable"
 )
 
 // add reports a finding about a pod template, or with nil about the whole object.

@@ -19,7 +19,7 @@ type Surroundings struct {
 	Settings *inject.Settings
 	// Namespace is the object's Namespace, or nil if that is not known.
 	Namespace manifest.Object
-	// Neighbours are the known FailureGroupProfiles and FailureGroups of that namespace. Other kinds are ignored.
+	// Neighbours are the known FailureGroupProfiles, FailureGroups and Services of that namespace. Other kinds are ignored.
 	Neighbours []manifest.Object
 }
 
@@ -38,6 +38,7 @@ func run(object manifest.Object, around Surroundings) *linter {
 	}
 	if !slices.ContainsFunc(l.pods, func(pod inject.Preview) bool { return pod.Unreadable.Exists() }) {
 		l.checkWorkload()
+		l.checkServices()
 	}
 	slices.SortStableFunc(l.findings, func(a, b Finding) int { return cmp.Compare(a.Severity, b.Severity) })
 	return l
