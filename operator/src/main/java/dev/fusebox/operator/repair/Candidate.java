@@ -91,7 +91,7 @@ final class Candidate {
         boolean settled = skipped || nowNanos - changedNanos >= SETTLED_NANOS;
         shown = settled || shown.isEmpty() || is(Result.DONE) ? latest : shown;
         return decision.blockedBy()
-                .filter(reason -> reason != Reason.MODE_OBSERVE && reason != Reason.NO_ACTION_CONFIGURED)
+                .filter(reason -> reason != Reason.MODE_OBSERVE && !reason.isUnasked())
                 .filter(reason -> settled && announced.add(decision))
                 .map(reason -> new HealthEvent.ActionSkipped(now.action(), reason.text(), reason.message()));
     }

@@ -13,7 +13,12 @@ final class PermissionRule {
         Action.Kind kind = now.action().kind();
         Limits.Cluster cluster = now.cluster();
         boolean removesPod = kind == Action.Kind.EVICT || kind == Action.Kind.DELETE;
-        Obstacles found = ofGroup(now, kind != Action.Kind.NONE);
+        boolean markOnly = kind == Action.Kind.NONE
+                && !now.onNode()
+                && MarkSituation.isAskedFor(now.spec(), pod)
+                && now.policy().podAction() == RemediationPolicy.PodAction.MARK_UNREADY;
+        Obstacles found = ofGroup(now, kind != Action.Kind.NONE || markOnly);
+        found.add(Reason.MARK_ONLY, markOnly);
         found.add(
                 Reason.NODE_ACTIONS_NOT_ALLOWED,
                 now.onNode() && !cluster.grants().allowsOnSilentNodes(now.spec(), kind));

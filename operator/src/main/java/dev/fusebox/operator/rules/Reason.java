@@ -15,6 +15,7 @@ public enum Reason {
     MODE_OBSERVE("the mode is Observe, so pods and nodes are left alone; set Enforce to repair them"),
     PAUSED("the group is paused; run kubectl fusebox resume to go on"),
     NO_ACTION_CONFIGURED("the spec allows no action; set podAction or nodeAction to repair it"),
+    MARK_ONLY("podAction MarkUnready asks for no repair after the mark; set another podAction to repair the pod"),
     NODE_ACTIONS_NOT_ALLOWED("this namespace may not act on nodes; add it to the chart's nodeActions.namespaces"),
     POD_EXCLUDED("the pod has opted out; remove its fusebox.dev/exclude-from-remediation to repair it"),
     POD_ENDING("the pod is already terminating or has finished, so it needs no repair"),
@@ -101,7 +102,12 @@ public enum Reason {
 
     /** Returns whether the owner of the group, the pod or the node has asked for no repair. */
     boolean isOwnersWish() {
-        return this == PAUSED || this == NO_ACTION_CONFIGURED || this == POD_EXCLUDED || this == NODE_EXCLUDED;
+        return this == PAUSED || isUnasked() || this == POD_EXCLUDED || this == NODE_EXCLUDED;
+    }
+
+    /** Returns whether the spec names no such repair. */
+    public boolean isUnasked() {
+        return this == NO_ACTION_CONFIGURED || this == MARK_ONLY;
     }
 
     /** Returns the name that conditions, events and metrics show. */

@@ -6,6 +6,7 @@ import dev.fusebox.operator.facts.ConditionStatus;
 import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.operator.facts.NodeFact;
 import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.facts.RemediationPolicy;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -79,6 +80,30 @@ public record Rehearsal(
     /** Returns what podAction would come to. A restart that cannot be made in place is an eviction. */
     public Action.Kind podAction(Scene scene) {
         return situation(scene, Step.POD).action().kind();
+    }
+
+    /** Returns what keeps the failed pod in its Services. Whether it is the last endpoint of one is not known here. */
+    public Optional<Reason> againstMark(Scene scene) {
+        Evidence evidence = evidence(scene);
+        boolean checkFails = evidence.selfReport() == Evidence.SelfReport.FAILED;
+        MarkSituation situation = new MarkSituation(
+                spec,
+                podAt(Step.POD),
+                nodeAt(scene, Step.POD),
+                evidence,
+                checkFails,
+                scene == Scene.LOST_NODE ? MarkSituation.Witness.SILENT : MarkSituation.Witness.ANSWERED,
+                new MarkSituation.Peers(otherNodes + 1, checkFails ? otherNodes + 1 : otherNodes, otherNodes + 1),
+                true,
+                grants);
+        return situation.blockedBy().or(() -> Optional.of(Reason.RIGHTS_MISSING)
+                .filter(missing -> forbidden.contains(Action.Kind.MARK_UNREADY)));
+    }
+
+    /** Returns whether the failed pod would really be taken out of its Services, which a dry run only reports. */
+    public boolean marks(Scene scene) {
+        return spec.remediation().mode() == RemediationPolicy.Mode.ENFORCE
+                && againstMark(scene).isEmpty();
     }
 
     /** Returns what blocks nodeAction. */

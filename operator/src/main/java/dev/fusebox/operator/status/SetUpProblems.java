@@ -31,6 +31,7 @@ final class SetUpProblems {
     private static final Set<Reason> ABOUT_SETTINGS = Set.of(
             Reason.MODE_OBSERVE,
             Reason.NO_ACTION_CONFIGURED,
+            Reason.MARK_ONLY,
             Reason.NODE_ACTIONS_NOT_ALLOWED,
             Reason.PEERS_ONLY_NEVER_DELETE);
 

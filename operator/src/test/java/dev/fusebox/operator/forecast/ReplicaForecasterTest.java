@@ -84,9 +84,19 @@ class ReplicaForecasterTest {
                 .extracting(Forecast::outcome)
                 .containsExactly(NOTIFY, UNNOTICED, NOTIFY, REPLACE, UNNOTICED, NOTIFY);
         assertThat(forecasts()).noneMatch(forecast -> forecast.improve().contains("fusebox.dev/run"));
-        assertThat(forecast(LOST_NODE).follows()).contains("up to 20 s", "new pods");
+        assertThat(forecast(LOST_NODE).follows()).contains("leaves it at once", "new pods");
         assertThat(forecast(FROZEN_POD).follows()).contains("its last load");
         assertThat(job.protection().weaknesses()).isEmpty();
+    }
+
+    @Test
+    void markUnreadyTakesALostLeaderOutButBringsNoNewPods() {
+        job.repairing(PodAction.MARK_UNREADY);
+
+        assertThat(forecasts())
+                .extracting(Forecast::outcome)
+                .containsExactly(NOTIFY, UNNOTICED, NOTIFY, WAIT, UNNOTICED, NOTIFY);
+        assertThat(forecast(LOST_NODE).follows()).contains("leaves it at once", "a person");
     }
 
     @Test

@@ -15,6 +15,7 @@ import static dev.fusebox.operator.health.model.Protection.Outcome.UNNOTICED;
 import static dev.fusebox.operator.health.model.Protection.Outcome.WAIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import dev.fusebox.operator.facts.CommandFact;
 import dev.fusebox.operator.facts.DisruptionBudget;
 import dev.fusebox.operator.facts.Owner;
@@ -140,6 +141,68 @@ class ServiceForecasterTest {
         withPassedCheck();
         assertThat(outcomes()).startsWith(RESTART, RESTART);
         assertThat(forecast(HANG).noticed()).isEqualTo("after 3 s");
+    }
+
+    @Test
+    void tcpCheckPromisesToSeeAHangOnlyIfEveryAgentReadsAnAnswer() {
+        service.policy.mode(Mode.ENFORCE);
+        withPassedCheck();
+        ApplicationCheck.Builder check = ApplicationCheck.newBuilder()
+                .setPeriodMilliseconds(1_000)
+                .setFailureThreshold(3)
+                .setTcpPort(6379);
+        service.spec.application(Optional.of(check.build()));
+        assertThat(outcomes()).startsWith(RESTART, REPORT);
+        assertThat(forecast(HANG).improve()).contains("send and expect");
+
+        service.spec.application(
+                Optional.of(check.addTcpExpect(ByteString.copyFromUtf8("+PONG")).build()));
+        assertThat(outcomes()).startsWith(RESTART, RESTART);
+
+        service.attach(service.pods.getLast().uid(), "0.6.0");
+        assertThat(forecast(HANG).outcome()).isEqualTo(REPORT);
+        assertThat(forecast(HANG).improve()).contains("0.6.0");
+    }
+
+    private List<Fault> faultsWithMark() {
+        return forecasts().stream()
+                .filter(each -> each.follows().contains("leaves its Services"))
+                .map(Forecast::fault)
+                .toList();
+    }
+
+    @Test
+    void podLeavesItsServicesOnlyWhereTheRulesOfTheMarkAllowIt() {
+        withPassedCheck();
+        assertThat(faultsWithMark()).isEmpty();
+        service.policy.mode(Mode.DRY_RUN);
+        assertThat(faultsWithMark()).isEmpty();
+        service.policy.mode(Mode.ENFORCE);
+        assertThat(faultsWithMark()).containsExactly(CRASH, HANG, LOST_NODE);
+        service.lastPod(pod -> pod.on("node-a"));
+        assertThat(faultsWithMark()).containsExactly(CRASH, HANG, LOST_NODE);
+
+        service.allPods(pod -> pod.owner(new Owner("postgresql.cnpg.io/v1", "Cluster", "store", "o1")));
+        assertThat(faultsWithMark()).isEmpty();
+        service.policy.pod(PodAction.MARK_UNREADY);
+        assertThat(faultsWithMark()).containsExactly(CRASH, HANG, LOST_NODE);
+        service.policy.pod(PodAction.NONE);
+        assertThat(faultsWithMark()).isEmpty();
+    }
+
+    @Test
+    void markUnreadyPromisesNoRepairAndIsBlockedOnlyByTheRulesOfTheMark() {
+        withPassedCheck();
+        service.policy.mode(Mode.ENFORCE).pod(PodAction.MARK_UNREADY);
+        assertThat(outcomes()).startsWith(NOTIFY, NOTIFY, NOTIFY, NOTIFY);
+        assertThat(forecast(LOST_NODE).follows()).endsWith("because podAction is MarkUnready.");
+        assertThat(forecast(FROZEN_POD).follows()).contains("stays in its Services");
+        assertThat(blocked()).isEmpty();
+
+        service.forbidden = Set.of(Action.Kind.MARK_UNREADY);
+        assertBlocked(LOST_NODE, Reason.RIGHTS_MISSING);
+        assertThat(faultsWithMark()).isEmpty();
+        assertThat(blocked()).containsExactly(new BlockedRepair("podAction MarkUnready", Reason.RIGHTS_MISSING));
     }
 
     @Test

@@ -38,6 +38,7 @@ class RulesTest {
         blocked("ModeObserve", s -> s.policy.mode(Mode.OBSERVE));
         blocked("Paused", s -> s.policy.paused("an upgrade"));
         blocked("NoActionConfigured", s -> s.policy.pod(PodAction.NONE));
+        blocked("MarkOnly", s -> s.policy.pod(PodAction.MARK_UNREADY));
         blocked("NoActionConfigured", s -> s.node().policy.node(NodeAction.NONE));
         blocked("NoActionConfigured", s -> s.pod.labels(Map.of()));
         allowed(s -> s.namespaces = Set.of("other"));

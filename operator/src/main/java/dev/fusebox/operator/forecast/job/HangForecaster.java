@@ -94,6 +94,7 @@ public record HangForecaster(JobForecaster job, GroupSpec spec, GroupSetUp setUp
                 work.progress(),
                 "The limit counts only once probes, steps or traffic have shown progress.");
         Stream<HangLimit> ofCheck = spec.application().stream()
+                .filter(setUp.reports()::seeHangsBy)
                 .map(check -> new HangLimit(
                         (long) check.getPeriodMilliseconds() * check.getFailureThreshold(),
                         setUp.reports().checksPassed(),

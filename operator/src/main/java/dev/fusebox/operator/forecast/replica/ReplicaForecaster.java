@@ -48,18 +48,20 @@ public record ReplicaForecaster(JobForecaster job, GroupSpec spec, GroupSetUp se
         return new Consequence(Outcome.NOTIFY, LEAVES + repair + " A frozen leader is left to its own probes.");
     }
 
-    /** No agent can make a pod unready whose kubelet is gone, so a leader stays in its Service until it is evicted. */
+    /** No agent can make a pod unready whose kubelet is gone, so only the mark takes a lost leader out early. */
     private Consequence lostNode() {
+        Optional<String> marked = Optional.of(" A lost leader leaves it at once.")
+                .filter(any -> job.rules().marks(Scene.LOST_NODE));
         if (!replaces(Scene.LOST_NODE)) {
             return new Consequence(
                     Outcome.WAIT,
-                    LEAVES + " A lost leader gets requests for about 50 s, until Kubernetes notices."
+                    LEAVES + marked.orElse(" A lost leader gets requests for about 50 s, until Kubernetes notices.")
                             + " The replica does not return until its node does, or a person removes the node.",
                     Suggestions.replace(spec, setUp, obstacle(Scene.LOST_NODE)));
         }
         String follows = setUp.nodes() == 1
                 ? "All pods share that node. New ones come after about 6 minutes, once Kubernetes evicts them."
-                : LEAVES + " A lost leader gets requests for up to 20 s, until Fusebox evicts it."
+                : LEAVES + marked.orElse(" A lost leader gets requests for up to 20 s, until Fusebox evicts it.")
                         + " After about a minute, new pods load the model by themselves.";
         return job.replaced(follows).unless(job.tiedToNode());
     }

@@ -86,16 +86,27 @@ public record ServiceForecaster(JobForecaster job, GroupSpec spec, GroupSetUp se
      * noticed only as it would be in a job, and the hung member is not repaired.
      */
     private Forecast hang(Forecast ofJob) {
-        if (spec.application().isPresent() && setUp.reports().checksPassed()) {
+        if (spec.application().filter(setUp.reports()::seeHangsBy).isPresent()
+                && setUp.reports().checksPassed()) {
             Consequence burn = burn();
             return (burn.outcome().recovers() ? burn : burn.then(repairs.hang())).of(Fault.HANG, ofJob.noticed());
         }
         return switch (ofJob.outcome()) {
             case UNKNOWN -> ofJob;
-            case REPORT -> UNCHECKED_HANG.of(Fault.HANG, ofJob.noticed());
+            case REPORT -> uncheckedHang().of(Fault.HANG, ofJob.noticed());
             // Any other outcome means that a limit on hangs declares a failure, so the spec's fate applies.
             default -> burn().of(Fault.HANG, ofJob.noticed());
         };
+    }
+
+    private Consequence uncheckedHang() {
+        return spec.application()
+                .filter(check -> !setUp.reports().seeHangsBy(check))
+                .map(check -> new Consequence(
+                        Outcome.REPORT,
+                        "It is reported if the traffic shows it. The check only connects, which a hung server passes.",
+                        check.getTcpExpectCount() == 0 ? Suggestions.EXPECT_ANSWER : Suggestions.RENEW_AGENTS))
+                .orElse(UNCHECKED_HANG);
     }
 
     /** Returns what the spec's {@code fate} does to the members once a failure has been declared, which is a burn. */

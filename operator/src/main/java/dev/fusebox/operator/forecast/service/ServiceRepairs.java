@@ -33,6 +33,10 @@ public record ServiceRepairs(GroupSpec spec, GroupSetUp setUp, Rehearsal rules) 
      * ({@code detection.application}) that the agent runs.
      */
     Consequence crash() {
+        return afterMark(Scene.FAILED_APPLICATION, afterFailedCheck());
+    }
+
+    private Consequence afterFailedCheck() {
         return onPod(Scene.FAILED_APPLICATION, "If the check keeps failing, ");
     }
 
@@ -42,12 +46,14 @@ public record ServiceRepairs(GroupSpec spec, GroupSetUp setUp, Rehearsal rules) 
      * known to let a ready pod go.
      */
     public Consequence hang() {
-        Consequence unready = crash();
-        return unready.outcome() == Outcome.RESTART && !setUp.evictions().allowed()
-                ? Consequence.unknown(
-                        "Fusebox restarts the pod in place once it is unready, or its PodDisruptionBudget allows that.",
-                        "")
-                : unready;
+        Consequence unready = afterFailedCheck();
+        Consequence repair =
+                unready.outcome() == Outcome.RESTART && !setUp.evictions().allowed()
+                        ? Consequence.unknown(
+                                "Fusebox restarts the pod in place once it is unready, or its PodDisruptionBudget allows that.",
+                                "")
+                        : unready;
+        return afterMark(Scene.FAILED_APPLICATION, repair);
     }
 
     /**
@@ -56,6 +62,9 @@ public record ServiceRepairs(GroupSpec spec, GroupSetUp setUp, Rehearsal rules) 
      * fail, so the forecast names that condition.
      */
     Consequence frozenPod() {
+        if (onlyMarks() && !rules.marks(Scene.FROZEN_POD)) {
+            return new Consequence(Outcome.REPORT, "The pod stays in its Services until its own probes fail.");
+        }
         if (againstPodAction(Scene.FROZEN_POD).filter(Reason.PEERS_ONLY::equals).isPresent()) {
             return new Consequence(
                     Outcome.REPORT,
@@ -69,9 +78,11 @@ public record ServiceRepairs(GroupSpec spec, GroupSetUp setUp, Rehearsal rules) 
     Consequence lostNode() {
         Consequence onPod = onPod(Scene.LOST_NODE, "");
         if (policy().nodeAction() == NodeAction.REMEDIATION_TEMPLATE && actsOnNode(Scene.LOST_NODE)) {
-            return new Consequence(Outcome.REPLACE, "Fusebox has the node fenced, and the pod is replaced.");
+            return afterMark(
+                    Scene.LOST_NODE,
+                    new Consequence(Outcome.REPLACE, "Fusebox has the node fenced, and the pod is replaced."));
         }
-        return withNodeAction(Scene.LOST_NODE, onPod.unless(heldByLostNode()));
+        return afterMark(Scene.LOST_NODE, withNodeAction(Scene.LOST_NODE, onPod.unless(heldByLostNode())));
     }
 
     /**
@@ -79,7 +90,7 @@ public record ServiceRepairs(GroupSpec spec, GroupSetUp setUp, Rehearsal rules) 
      * to move only if {@code nodeAction} also keeps new pods off that node.
      */
     Consequence badNode() {
-        Consequence both = withNodeAction(Scene.BAD_NODE, onPod(Scene.BAD_NODE, ""));
+        Consequence both = afterMark(Scene.BAD_NODE, withNodeAction(Scene.BAD_NODE, onPod(Scene.BAD_NODE, "")));
         if (both.outcome() != Outcome.REPLACE) {
             return both;
         }
@@ -127,14 +138,37 @@ public record ServiceRepairs(GroupSpec spec, GroupSetUp setUp, Rehearsal rules) 
      * a lost node, and a silent pod whose fault its kubelet sees. The rule is the one that blocks it after the last.
      */
     private Optional<Reason> againstEveryPodAction() {
+        if (onlyMarks()) {
+            boolean marksAfterCheck = spec.application().isPresent()
+                    && rules.againstMark(Scene.FAILED_APPLICATION).isEmpty();
+            return rules.againstMark(Scene.LOST_NODE).filter(any -> !marksAfterCheck);
+        }
         boolean afterCheck = spec.application().isPresent()
                 && againstPodAction(Scene.FAILED_APPLICATION).isEmpty();
         boolean afterLoss = againstPodAction(Scene.LOST_NODE).isEmpty();
         return againstPodAction(Scene.FAULT_SEEN_BY_KUBELET).filter(any -> !afterCheck && !afterLoss);
     }
 
+    /** Puts the mark before {@code repair}, if the rules allow it. A single pod is the last endpoint of its Services. */
+    private Consequence afterMark(Scene scene, Consequence repair) {
+        if (!rules.marks(scene) || setUp.pods() == 1) {
+            return repair;
+        }
+        String unless = scene == Scene.LOST_NODE ? "" : ", unless it is the last in one";
+        return new Consequence(Outcome.REPORT, "The pod leaves its Services at once" + unless + ".").then(repair);
+    }
+
+    private boolean onlyMarks() {
+        return policy().podAction() == PodAction.MARK_UNREADY;
+    }
+
     /** Returns what podAction would do. {@code condition} begins the sentence, as in "If that lasts, ". */
     private Consequence onPod(Scene scene, String condition) {
+        if (onlyMarks()) {
+            return withheld("podAction", rules.againstMark(scene))
+                    .orElse(new Consequence(
+                            Outcome.REPORT, "The pod is not repaired, because podAction is MarkUnready."));
+        }
         Action.Kind kind = rules.podAction(scene);
         if (kind == Action.Kind.NONE) {
             return new Consequence(Outcome.REPORT, "The pod stays, because podAction is None.");

@@ -3,11 +3,13 @@ package dev.fusebox.operator.forecast.setup;
 import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.Supervisor;
+import dev.fusebox.proto.v1.ApplicationCheck;
 import dev.fusebox.proto.v1.SupervisorOptions;
 import dev.fusebox.proto.v1.SupervisorReport;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * Sums up what a group's agents and supervisors have reported about their own configuration. A pod may have no
@@ -27,6 +29,7 @@ import java.util.List;
  *     reason, as text for users; empty if all were. When the pods' texts differ, one of them stands for all
  * @param checksPassed whether the health check that the spec sets in {@code detection.application}, and that each agent
  *     runs against its pod's application, has passed in every pod
+ * @param readAnswers false if some agent is of 0.6.0, which makes a bare connection for every {@code tcpSocket}
  */
 public record PodReports(
         boolean started,
@@ -35,7 +38,14 @@ public record PodReports(
         int saveMillis,
         boolean restarts,
         String ignored,
-        boolean checksPassed) {
+        boolean checksPassed,
+        boolean readAnswers) {
+    private static final Pattern ONLY_CONNECTS = Pattern.compile("v?0\\.6(\\D.*)?");
+
+    /** Returns whether a hang fails the check. The kernel accepts a bare connection for a server that hangs. */
+    public boolean seeHangsBy(ApplicationCheck check) {
+        return !check.hasTcpPort() || (check.getTcpExpectCount() > 0 && readAnswers);
+    }
 
     /** Reads the latest reports of the pods. Linear in their number. */
     public static PodReports of(List<PodFact> pods, AgentStates agents, String group) {
@@ -69,6 +79,9 @@ public record PodReports(
                         .map(SupervisorOptions::getIgnored)
                         .max(Comparator.naturalOrder())
                         .orElse(""),
-                pods.stream().allMatch(pod -> agents.supervisors(pod.uid()).checksPassed()));
+                pods.stream().allMatch(pod -> agents.supervisors(pod.uid()).checksPassed()),
+                pods.stream()
+                        .flatMap(pod -> agents.version(pod.uid()).stream())
+                        .noneMatch(ONLY_CONNECTS.asMatchPredicate()));
     }
 }

@@ -17,6 +17,8 @@ public final class Suggestions {
     public static final String ADD_AGENT = "Label each pod template fusebox.dev/group, and replace the pods.";
     public static final String INJECT = "Label the pod template fusebox.dev/inject: \"true\", and replace the pods.";
     public static final String CHECK_APPLICATION = "Set detection.application, so that the agent checks the server.";
+    public static final String EXPECT_ANSWER = "Set send and expect in detection.application.tcpSocket.";
+    public static final String RENEW_AGENTS = "Replace the pods whose agent is of 0.6.0, which ignores expect.";
     public static final String ENFORCE = "Set remediation.mode to Enforce.";
     public static final String FORCE_DELETE =
             "Set remediation.forceDelete, if it is safe that a cut-off server runs twice.";

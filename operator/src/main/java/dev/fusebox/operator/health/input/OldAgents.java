@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Finds the pods of one group whose agents are older than 0.6.0. This is the operator's only check of an agent's
+ * Finds the pods of one group whose agents are older than 0.6.0. No other decision depends on an agent's
  * release: all other code assumes what an agent of 0.6.0 understands and promises. A repair could rest on a promise that
  * an older agent does not keep, so a group with such a pod gets none, and its failed job is left to its controller.
  *
