@@ -139,7 +139,7 @@ class ModelServer(Serving):
         def returned_at() -> float:
             states = self.endpoints(since)
             returns = [at for (_, before), (at, _) in zip(states, states[1:]) if len(before) < self.replicas]
-            last = max([ended, *returns, *(at for at, answered in self._outcomes() if not answered)])
+            last = max([ended, *returns, *(at for at, answered in self.outcomes() if not answered)])
             is_calm = time.time() > last + self.timeout_seconds + CALM_SECONDS
             return last if is_calm and len(states[-1][1]) == self.replicas else 0
 

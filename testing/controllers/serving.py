@@ -1,32 +1,21 @@
 """The LeaderWorkerSet sample as the clients of its Service see it."""
 
-import subprocess
-import sys
-import time
-
 import python_image
-import steady_requests
-from driver import Json
-from driver.cluster import OPERATOR_NODE
-from driver.host import in_node
 from driver.manifests import GROUP, one, pod_templates
 from driver.waiting import WAIT_SECONDS
 from sample_job import SampleJob
 from samples import PODS
+from service_client import ServiceClient
 
 
-class Serving:
+class Serving(ServiceClient):
+    job: SampleJob
     name = "serve"
     start_seconds = WAIT_SECONDS
 
     def __init__(self, job: SampleJob) -> None:
-        self.job = job
-        self.timeout_seconds = steady_requests.TIMEOUT_SECONDS
+        super().__init__(job, f"{self.name}-leaders")
         self._updates = 0
-        self._service = f"{self.name}-leaders"
-        self._requests = job.folder / f"{job.namespace}-requests.log"
-        selector = f"kubernetes.io/service-name={self._service}"
-        self._slices = job.watch("discovery.k8s.io/v1", "endpointslices", selector)
 
     def submit(self, size: int = PODS, profile: str = "", **spec: object) -> None:
         objects = self.job.sample.objects(python_image.WORKING, self.job.fusebox)
@@ -54,15 +43,7 @@ class Serving:
 
     def endpoints(self, since: float = 0) -> list[tuple[float, set[int]]]:
         """The ready replicas at that time, and after each later change."""
-        slices: dict[str, list[Json]] = {}
-        states: list[tuple[float, set[int]]] = [(0, set())]
-        for at, change, part in self._slices:
-            slices[part["metadata"]["name"]] = [] if change == "DELETED" else part["endpoints"] or []
-            ready = [each for listed in slices.values() for each in listed if each["conditions"]["ready"]]
-            if at <= since:
-                states.clear()
-            states.append((at, {int(each["targetRef"]["name"].split("-")[1]) for each in ready}))
-        return states
+        return [(at, {int(pod.split("-")[1]) for pod in pods}) for at, pods in self.ready_pods(since)]
 
     def until_ready(self, replicas: int) -> None:
         def is_ready() -> bool:
@@ -82,28 +63,3 @@ class Serving:
 
     def left_after(self, replica: int, since: float) -> float | None:
         return next((at - since for at, ready in self.endpoints(since) if replica not in ready), None)
-
-    def start_requests(self, program: str = steady_requests.__file__, *options: str) -> None:
-        """They come from a node, so kube-proxy chooses the replica."""
-        address = self.job.kubectl("get", "service", self._service, "--output=jsonpath={.spec.clusterIP}")
-        command = [*in_node(OPERATOR_NODE), sys.executable, program, address, *options]
-        with self._requests.open("ab") as log:
-            client = self.job.cleanup.enter_context(subprocess.Popen(command, stdout=log))
-        self.job.cleanup.callback(client.kill)
-        self.until_all_requests_succeed()
-
-    def until_all_requests_succeed(self) -> None:
-        self.job.until(
-            "a second without a failed request", lambda: self.failed_requests(time.time(), time.time() + 1)[0] == 0
-        )
-
-    def failed_requests(self, since: float, until: float) -> tuple[int, int]:
-        """Waits for the requests that began in that time. Returns how many have failed, and how many there were."""
-        ended = until + self.timeout_seconds
-        self.job.until("the requests to end", lambda: any(at > ended for at, _ in self._outcomes()))
-        outcomes = [answered for at, answered in self._outcomes() if since <= at < until]
-        return outcomes.count(False), len(outcomes)
-
-    def _outcomes(self) -> list[tuple[float, bool]]:
-        lines = self._requests.read_text().split("\n")[:-1]
-        return [(float(at), outcome == "answered") for at, outcome in map(str.split, lines)]

@@ -1,27 +1,56 @@
-"""Sends ten requests a second to port 8080 of the given address. Prints when each began, and whether it succeeded."""
+"""Sends ten requests a second to the given address. Prints when each began, and whether it succeeded."""
 
+import argparse
 import os
 import socket
-import sys
 import threading
 import time
 
 TIMEOUT_SECONDS = 2
+PER_SECOND = 10
 
 
-def request(address: str) -> None:
-    began = time.time()
+def read_options() -> argparse.Namespace:
+    parser = argparse.ArgumentParser(description=__doc__)
+    option = parser.add_argument
+    option("address")
+    option("--port", type=int, default=8080)
+    option("--send", type=bytes.fromhex, default=b"GET / HTTP/1.0\r\n\r\n", help="the request, in hexadecimal")
+    option("--expect", type=bytes.fromhex, default=b" 200 ", help="a part of the answer, in hexadecimal")
+    option("--lasting", action="store_true", help="uses ten connections in turn, and keeps each until it fails")
+    return parser.parse_args()
+
+
+def is_answered(connection: socket.socket, options: argparse.Namespace) -> bool:
+    connection.sendall(options.send)
+    answer, deadline = b"", time.monotonic() + TIMEOUT_SECONDS
+    while options.expect not in answer and time.monotonic() < deadline and (more := connection.recv(4096)):
+        answer += more
+    return options.expect in answer
+
+
+def request(options: argparse.Namespace, idle: dict[int, socket.socket], slot: int) -> None:
+    began, connection = time.time(), idle.pop(slot, None)
     try:
-        with socket.create_connection((address, 8080), TIMEOUT_SECONDS) as connection:
-            connection.sendall(b"GET / HTTP/1.0\r\n\r\n")
-            answered = b" 200 " in connection.recv(99)
+        connection = connection or socket.create_connection((options.address, options.port), TIMEOUT_SECONDS)
+        answered = is_answered(connection, options)
     except OSError:
         answered = False
+    if connection and answered and options.lasting:
+        idle[slot] = connection
+    elif connection:
+        connection.close()
     os.write(1, f"{began} {'answered' if answered else 'failed'}\n".encode())
 
 
-if __name__ == "__main__":
-    parent = os.getppid()
+def main() -> None:
+    options, parent, slot = read_options(), os.getppid(), 0
+    idle: dict[int, socket.socket] = {}
     while os.getppid() == parent:
-        threading.Thread(target=request, args=[sys.argv[1]], daemon=True).start()
-        time.sleep(0.1)
+        threading.Thread(target=request, args=[options, idle, slot], daemon=True).start()
+        slot = (slot + 1) % PER_SECOND
+        time.sleep(1 / PER_SECOND)
+
+
+if __name__ == "__main__":
+    main()

@@ -40,6 +40,14 @@ def template(script: str, labels: Json, **spec: object) -> Json:
     return {"metadata": {"labels": labels}, "spec": {"containers": [container], **spec}}
 
 
+def on_distinct_nodes(app: str, nodes: list[str]) -> Json:
+    """The affinity that puts each pod with the label app=APP on another one of these nodes."""
+    required, host = "requiredDuringSchedulingIgnoredDuringExecution", "kubernetes.io/hostname"
+    among = {"matchExpressions": [{"key": host, "operator": "In", "values": nodes}]}
+    apart = {"topologyKey": host, "labelSelector": {"matchLabels": {"app": app}}}
+    return {"nodeAffinity": {required: {"nodeSelectorTerms": [among]}}, "podAntiAffinity": {required: [apart]}}
+
+
 def batch_job(name: str, pods: int, script: str, labels: Json, **spec: object) -> Json:
     pod = template(script, labels, restartPolicy="Never")
     defaults = {"completionMode": "Indexed", "completions": pods, "parallelism": pods, "backoffLimit": 0}
