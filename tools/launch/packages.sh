@@ -40,6 +40,7 @@ is_present() {
     iproute2) command -v ip ;;
     maven) command -v mvn ;;
     nodejs) command -v node ;;
+    postgresql) ls /usr/lib/postgresql/*/bin/initdb ;;
     nftables) command -v nft ;;
     *) command -v "$1" ;;
   esac >/dev/null 2>&1

@@ -23,6 +23,7 @@ ENVIRONMENTS = "tools/frameworks-packages; tools/vllm-environment; tools/oldest-
 
 MODULES = "operator agent core api identity client/java testing/sample testing/cluster/harness"
 SOURCES = "checks checks/chart checks/manual quickstart training/referees measure/jobset measure/rivals"
+SOURCES += " measure/services"
 DATABASES = {"redis-server", "postgresql", "mariadb-server", "nats-server"}
 PAGES = "checks/page checks/dashboard"
 LOOPBACK = "compat checks/agent checks/demo training/loopback"

@@ -10,6 +10,7 @@ import pytest
 
 ROOT = Path(__file__).resolve().parents[3]
 
+SERVICE_CLIENT = ["testing/controllers/service_client.py", "testing/controllers/steady_requests.py"]
 # The Python sources, in groups whose module names do not collide. Tests need no type annotations.
 TYPED_SOURCES = {
     "embedded cluster": ["testing/cluster/embedded", "testing/cluster/driver"],
@@ -29,6 +30,7 @@ TYPED_SOURCES = {
     "training measurement": ["testing/measure/training/measured_job.py", "testing/measure/training/comparison.py"],
     "comparison": ["testing/measure/rivals/run"],
     "comparison with JobSet": ["testing/measure/jobset/run"],
+    "service measurement": ["testing/measure/services/run", *SERVICE_CLIENT],
     "page helpers": [f"testing/checks/page/{name}.py" for name in ("fake_stream", "headless_browser", "scenes")],
     "dashboard helpers": [
         f"testing/checks/dashboard/{name}.py"
@@ -38,7 +40,7 @@ TYPED_SOURCES = {
 }
 MODULE_PATH = "testing/cluster:testing/measure/cost:testing/measure/frameworks:client/python/src"
 MODULE_PATH += ":testing/measure/ranks:testing/measure/rivals:testing/measure/jobset:testing/checks:testing/checks/page"
-MODULE_PATH += ":testing/measure/start"
+MODULE_PATH += ":testing/measure/start:testing/measure/services"
 
 
 def run(*command, cwd=ROOT, **variables):
