@@ -57,6 +57,9 @@ final class GroupEvidence {
     /** The cases that may need a repair, by pod UID. */
     private final Map<String, Case> cases = new HashMap<>();
 
+    /** The nodes of the members {@link #withoutPeers} that have blamed themselves. */
+    private final Set<String> isolatedNodes;
+
     private final List<PodFact> probers = new ArrayList<>();
     private final Map<String, Set<String>> nodesByZone;
 
@@ -69,6 +72,10 @@ final class GroupEvidence {
         withoutPeers = !cases.isEmpty() && hasNoThirdParty()
                 ? pods.stream().filter(this::hasOnlyLostItsPeers).toList()
                 : List.of();
+        isolatedNodes = withoutPeers.stream()
+                .filter(pod -> cases.get(pod.uid()) instanceof Case open && open.is(VerdictKind.ISOLATED))
+                .map(PodFact::node)
+                .collect(Collectors.toSet());
         withoutPeers.forEach(pod -> cases.remove(pod.uid()));
         suspects = pods.stream().filter(pod -> isSuspect(pod) || isLeftOut(pod)).toList();
         others = state.selected().stream()
@@ -118,6 +125,9 @@ final class GroupEvidence {
         if (!isWatched(pod)) {
             return false;
         }
+        if (isLostPeer(pod)) {
+            return true;
+        }
         if (cluster.agents().isAttached(pod.uid())) {
             return pod.live()
                     && (selfReport(pod) == SelfReport.FAILED || startup(pod).crashLoop());
@@ -133,6 +143,20 @@ final class GroupEvidence {
             return stale || credible;
         }
         return stale && !awaitsVerdict(pod);
+    }
+
+    /**
+     * Returns whether the pod is on the side of a service that has not reported the loss of contact. When the survivor
+     * has blamed itself, this pod has no case, and would stay in its Services until its node's Lease is stale.
+     */
+    private boolean isLostPeer(PodFact pod) {
+        return spec.isService()
+                && !isolatedNodes.isEmpty()
+                && !isolatedNodes.contains(pod.node())
+                && !withoutPeers.contains(pod)
+                && state.fuse() == Fuse.BURNT
+                && state.roster().contains(pod.uid())
+                && !cluster.agents().burnt(pod.uid(), spec.key(), state.epoch());
     }
 
     /**
