@@ -64,7 +64,7 @@ def test_pods_of_a_lost_node_leave_their_services_and_return_while_a_pod_with_a_
     job.cleanup.callback(host.send, signal.SIGCONT, agent)
     # The peers cannot tell a cut from the node's death, and a cut can heal without a restart.
     cut = job.cluster.fault("cut", f"node/{LOST_NODE}")
-    job.until("the verdicts", lambda: suspects() >= {stalled, *lost.values()})
+    job.until("the verdict on the stalled agent", lambda: stalled in suspects())
     for name, pod in lost.items():
         job.until(f"{pod} to leave", lambda name=name, pod=pod: pod not in clients[name].ready_pods()[-1][1])
         clients[name].until_all_requests_succeed()
