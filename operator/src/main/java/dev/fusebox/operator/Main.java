@@ -1,8 +1,5 @@
 package dev.fusebox.operator;
 
-import dev.fusebox.operator.kubernetes.requests.MarkRequests;
-import dev.fusebox.operator.worker.TcpPorts;
-import dev.fusebox.operator.worker.MarkWorker;
 import dev.fusebox.operator.connection.WatchMonitor;
 import dev.fusebox.operator.health.model.AgentPush;
 import dev.fusebox.operator.health.model.Moment;
@@ -18,6 +15,7 @@ import dev.fusebox.operator.kubernetes.events.EventQueue;
 import dev.fusebox.operator.kubernetes.requests.ApiRequests;
 import dev.fusebox.operator.kubernetes.requests.ExitAnswers;
 import dev.fusebox.operator.kubernetes.requests.KubernetesApi;
+import dev.fusebox.operator.kubernetes.requests.MarkRequests;
 import dev.fusebox.operator.kubernetes.requests.Read;
 import dev.fusebox.operator.kubernetes.watches.DeniedPermissions;
 import dev.fusebox.operator.kubernetes.watches.RbacPermission;
@@ -29,7 +27,9 @@ import dev.fusebox.operator.leader.TakeoverCalls;
 import dev.fusebox.operator.loop.HubLoop;
 import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.operator.status.EventComposer;
+import dev.fusebox.operator.worker.MarkWorker;
 import dev.fusebox.operator.worker.RepairWorker;
+import dev.fusebox.operator.worker.TcpPorts;
 import dev.fusebox.operator.workload.sync.GroupsByLabel;
 import dev.fusebox.operator.workload.sync.PodIndex;
 import dev.fusebox.proto.v1.Refusal;

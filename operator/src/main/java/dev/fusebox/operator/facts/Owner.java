@@ -1,7 +1,7 @@
 package dev.fusebox.operator.facts;
 
-import java.util.Set;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * A pod's controlling owner, or the top of the owner chain if that is known.
@@ -28,7 +28,8 @@ public record Owner(String apiVersion, String kind, String name, String uid) {
 
     /** Returns whether the owner is a StatefulSet, Deployment or DaemonSet of Kubernetes itself. */
     public boolean runsServers() {
-        return apiVersion.equals("apps/v1") && Set.of("StatefulSet", "Deployment", "DaemonSet").contains(kind);
+        return apiVersion.equals("apps/v1")
+                && Set.of("StatefulSet", "Deployment", "DaemonSet").contains(kind);
     }
 
     boolean isLeaderWorkerSet() {

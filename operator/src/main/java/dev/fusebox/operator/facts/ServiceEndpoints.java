@@ -1,7 +1,7 @@
 package dev.fusebox.operator.facts;
 
-import java.util.Set;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The pods behind one Service, from its EndpointSlices.

@@ -1,8 +1,8 @@
 package dev.fusebox.operator.facts;
 
-import java.util.stream.Stream;
-import java.util.Optional;
 import java.time.Instant;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Fusebox's mark on a failed pod: its condition Ready is False, with a reason of Fusebox. That takes the pod out of its
@@ -26,7 +26,9 @@ public record UnreadyMark(Cause cause, Instant since) {
 
         /** Reads the reason of a condition; empty if it is not one of Fusebox. */
         public static Optional<Cause> named(String reason) {
-            return Stream.of(values()).filter(cause -> cause.reason.equals(reason)).findFirst();
+            return Stream.of(values())
+                    .filter(cause -> cause.reason.equals(reason))
+                    .findFirst();
         }
 
         /** Returns the reason of the pod's condition. */

@@ -1,10 +1,9 @@
 package dev.fusebox.operator.hub;
 
-import dev.fusebox.operator.facts.RemediationPolicy;
-import dev.fusebox.operator.repair.MarkPlanner;
 import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.operator.facts.NodeFact;
 import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.facts.RemediationPolicy;
 import dev.fusebox.operator.health.GroupController;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.input.AgentStates;
@@ -16,6 +15,7 @@ import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.health.model.Stalls;
 import dev.fusebox.operator.health.suspicion.ProbeAssignments;
 import dev.fusebox.operator.history.FailureHistory;
+import dev.fusebox.operator.repair.MarkPlanner;
 import dev.fusebox.operator.repair.RepairPlanner;
 import dev.fusebox.operator.repair.Result;
 import dev.fusebox.operator.repair.Task;
@@ -501,7 +501,9 @@ public final class Hub {
     }
 
     private void emit(GroupSpec group, HealthEvent event) {
-        reviewDue |= event instanceof HealthEvent.Failed && group.remediation().mode() != RemediationPolicy.Mode.OBSERVE && !group.isJob();
+        reviewDue |= event instanceof HealthEvent.Failed
+                && group.remediation().mode() != RemediationPolicy.Mode.OBSERVE
+                && !group.isJob();
         effects.accept(new HubEffect.Emit(group, event));
     }
 }

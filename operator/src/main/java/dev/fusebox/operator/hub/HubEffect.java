@@ -1,12 +1,12 @@
 package dev.fusebox.operator.hub;
 
-import dev.fusebox.operator.repair.MarkTask;
 import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.facts.RankReport;
 import dev.fusebox.operator.health.model.AgentPush;
 import dev.fusebox.operator.health.model.HealthEvent;
 import dev.fusebox.operator.ingest.DropReason;
+import dev.fusebox.operator.repair.MarkTask;
 import dev.fusebox.operator.repair.Task;
 import dev.fusebox.proto.v1.OrderResult;
 import java.util.Optional;

@@ -1,7 +1,5 @@
 package dev.fusebox.operator.hub;
 
-import dev.fusebox.operator.repair.MarkResult;
-import dev.fusebox.operator.repair.MarkTask;
 import dev.fusebox.operator.facts.DisruptionBudget;
 import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.operator.facts.NodeFact;
@@ -11,6 +9,8 @@ import dev.fusebox.operator.facts.WorkloadGap;
 import dev.fusebox.operator.facts.WorkloadState;
 import dev.fusebox.operator.health.RestoredStatus;
 import dev.fusebox.operator.health.model.EpochState;
+import dev.fusebox.operator.repair.MarkResult;
+import dev.fusebox.operator.repair.MarkTask;
 import dev.fusebox.operator.repair.Result;
 import dev.fusebox.operator.repair.Task;
 import dev.fusebox.operator.rules.RepairHistory;

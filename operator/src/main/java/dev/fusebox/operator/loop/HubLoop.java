@@ -1,7 +1,5 @@
 package dev.fusebox.operator.loop;
 
-import dev.fusebox.operator.repair.MarkResult;
-import dev.fusebox.operator.repair.MarkTask;
 import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.operator.health.model.AgentPush;
 import dev.fusebox.operator.health.model.HealthEvent;
@@ -11,6 +9,8 @@ import dev.fusebox.operator.hub.HubEffect;
 import dev.fusebox.operator.hub.HubInput;
 import dev.fusebox.operator.ingest.AgentListener;
 import dev.fusebox.operator.ingest.DropListener;
+import dev.fusebox.operator.repair.MarkResult;
+import dev.fusebox.operator.repair.MarkTask;
 import dev.fusebox.operator.repair.Orders;
 import dev.fusebox.operator.repair.Result;
 import dev.fusebox.operator.repair.Task;
@@ -70,8 +70,11 @@ public final class HubLoop implements AgentListener, AutoCloseable {
 
     /** Starts the loop. {@code workers} creates the worker, given the way to send orders. */
     public HubLoop(
-            Grants grants, Supplier<Moment> clock, Function<Orders, Function<Task, Result>> workers,
-            Function<MarkTask, MarkResult> markWorker, Outputs outputs) {
+            Grants grants,
+            Supplier<Moment> clock,
+            Function<Orders, Function<Task, Result>> workers,
+            Function<MarkTask, MarkResult> markWorker,
+            Outputs outputs) {
         this.markWorker = markWorker;
         this.clock = clock;
         this.outputs = outputs;
@@ -165,9 +168,15 @@ public final class HubLoop implements AgentListener, AutoCloseable {
             case HubEffect.RankReported reported -> outputs.ranks().accept(reported);
             case HubEffect.OrderAnswered answer -> orders.result(answer.uid(), answer.result());
             case HubEffect.RunTask(Task task) ->
-                Thread.ofVirtual().name("remediation").start(() -> submit(new HubInput.TaskEnded(task, runTask(worker, task, Result.blocked(Reason.READ_NOT_FRESH)))));
+                Thread.ofVirtual()
+                        .name("remediation")
+                        .start(() -> submit(new HubInput.TaskEnded(
+                                task, runTask(worker, task, Result.blocked(Reason.READ_NOT_FRESH)))));
             case HubEffect.RunMark(MarkTask task) ->
-                Thread.ofVirtual().name("mark").start(() -> submit(new HubInput.MarkEnded(task, runTask(markWorker, task, MarkResult.NOT_FRESH))));
+                Thread.ofVirtual()
+                        .name("mark")
+                        .start(() ->
+                                submit(new HubInput.MarkEnded(task, runTask(markWorker, task, MarkResult.NOT_FRESH))));
             case HubEffect.Defect defect ->
                 LOG.error(
                         "internal error: the operator skips one step and continues; please report this",

@@ -1,35 +1,35 @@
 package dev.fusebox.operator.repair;
 
-import dev.fusebox.operator.facts.UnreadyMark;
-import java.util.stream.Stream;
-import java.util.Set;
-import dev.fusebox.operator.facts.RemediationPolicy;
-import dev.fusebox.operator.rules.Reason;
-import dev.fusebox.operator.facts.PodFact;
-import java.util.Optional;
-import java.util.Objects;
-import dev.fusebox.operator.health.model.Moment;
-import dev.fusebox.operator.rules.MarkSituation;
-import java.util.Map;
-import java.util.List;
-import java.util.LinkedHashMap;
-import dev.fusebox.operator.health.model.HealthEvent;
-import java.util.HashSet;
-import dev.fusebox.operator.facts.GroupSpec;
-import dev.fusebox.operator.rules.Grants;
-import dev.fusebox.operator.rules.Evidence;
-import java.util.function.Consumer;
 import dev.fusebox.operator.facts.ConditionStatus;
-import java.util.stream.Collectors;
-import java.util.Collection;
-import dev.fusebox.operator.repair.cluster.ClusterView;
-import dev.fusebox.operator.health.input.ClusterFacts;
-import java.util.function.BiConsumer;
-import dev.fusebox.operator.health.model.AgentPush;
+import dev.fusebox.operator.facts.GroupSpec;
+import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.facts.RemediationPolicy;
+import dev.fusebox.operator.facts.UnreadyMark;
 import dev.fusebox.operator.health.input.AgentStates.Connection;
+import dev.fusebox.operator.health.input.ClusterFacts;
+import dev.fusebox.operator.health.model.AgentPush;
+import dev.fusebox.operator.health.model.HealthEvent;
+import dev.fusebox.operator.health.model.Moment;
+import dev.fusebox.operator.repair.cluster.ClusterView;
+import dev.fusebox.operator.rules.Evidence;
+import dev.fusebox.operator.rules.Grants;
+import dev.fusebox.operator.rules.MarkSituation;
 import dev.fusebox.operator.rules.MarkSituation.Peers;
+import dev.fusebox.operator.rules.Reason;
 import dev.fusebox.proto.v1.OperatorAck;
 import dev.fusebox.proto.v1.OperatorMessage;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Plans the first step of a repair: it takes failed pods out of their Services by an {@link UnreadyMark}, renews the
@@ -133,7 +133,8 @@ public final class MarkPlanner {
 
         private boolean mayMark(RepairPlanner.Group group, PodFact pod) {
             return !group.state().remediation().hasOldAgents()
-                    && MarkSituation.againstAnyMark(group.spec(), pod, cluster.facts().node(pod.node()), grants)
+                    && MarkSituation.againstAnyMark(
+                                    group.spec(), pod, cluster.facts().node(pod.node()), grants)
                             .isEmpty();
         }
 
@@ -168,7 +169,9 @@ public final class MarkPlanner {
                     .toList();
             long connected = others.stream()
                     .filter(member -> cluster.hears(member)
-                            && lastMessageNanos(member).filter(at -> at - state.sinceNanos >= 0).isPresent())
+                            && lastMessageNanos(member)
+                                    .filter(at -> at - state.sinceNanos >= 0)
+                                    .isPresent())
                     .count();
             long nodes = members.stream().map(PodFact::node).distinct().count();
             boolean checkFails = evidence.selfReport() == Evidence.SelfReport.FAILED && reportsFailure(pod);
@@ -213,12 +216,15 @@ public final class MarkPlanner {
         private Set<String> othersOut(RepairPlanner.Group group, PodFact pod, MarkedPod own) {
             Stream<String> marked = pods.entrySet().stream()
                     .filter(each -> each.getValue().spec.namespace().equals(pod.namespace()))
-                    .filter(each -> each.getValue().confirmed || (!own.confirmed && each.getValue().claim.isPresent()))
+                    .filter(each -> each.getValue().confirmed
+                            || (!own.confirmed && each.getValue().claim.isPresent()))
                     .map(Map.Entry::getKey);
             Stream<String> unready = group.pods().get().stream()
                     .filter(member -> !member.isReadyByItself())
                     .map(PodFact::uid);
-            return Stream.concat(marked, unready).filter(uid -> !uid.equals(pod.uid())).collect(Collectors.toSet());
+            return Stream.concat(marked, unready)
+                    .filter(uid -> !uid.equals(pod.uid()))
+                    .collect(Collectors.toSet());
         }
 
         private void listen(MarkSituation situation, List<PodFact> others, MarkedPod state) {
@@ -227,8 +233,10 @@ public final class MarkPlanner {
                     .filter(member -> !member.node().equals(pod.node()) && cluster.hears(member))
                     .limit(HEALTHY_MEMBERS)
                     .toList();
-            Optional<String> accuserNode =
-                    healthy.stream().map(PodFact::node).findFirst().filter(any -> situation.peers().isPair());
+            Optional<String> accuserNode = healthy.stream()
+                    .map(PodFact::node)
+                    .findFirst()
+                    .filter(any -> situation.peers().isPair());
             agents.accept(new AgentPush(pod.uid(), QUESTION));
             begin(state, new MarkTask.Listen(pod, healthy, accuserNode));
         }
@@ -269,12 +277,18 @@ public final class MarkPlanner {
         }
 
         private boolean isOnReadyNode(PodFact pod) {
-            return cluster.facts().node(pod.node()).filter(node -> node.ready() == ConditionStatus.TRUE).isPresent();
+            return cluster.facts()
+                    .node(pod.node())
+                    .filter(node -> node.ready() == ConditionStatus.TRUE)
+                    .isPresent();
         }
 
         /** A check that has never passed may be wrong itself, so it does not count here. */
         private boolean reportsFailure(PodFact pod) {
-            return cluster.agents().connection(pod.uid()).filter(Connection::applicationFailed).isPresent();
+            return cluster.agents()
+                    .connection(pod.uid())
+                    .filter(Connection::applicationFailed)
+                    .isPresent();
         }
 
         private Optional<Long> lastMessageNanos(PodFact pod) {

@@ -1,10 +1,10 @@
 package dev.fusebox.operator.repair;
 
-import dev.fusebox.operator.facts.UnreadyMark;
-import java.util.Set;
 import dev.fusebox.operator.facts.PodFact;
-import java.util.Optional;
+import dev.fusebox.operator.facts.UnreadyMark;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
 /** One piece of work on the {@link UnreadyMark} of a pod. Many run at once, beside the repairs, but one for each pod. */
 public sealed interface MarkTask {

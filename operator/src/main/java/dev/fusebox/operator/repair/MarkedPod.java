@@ -1,19 +1,19 @@
 package dev.fusebox.operator.repair;
 
-import dev.fusebox.operator.facts.UnreadyMark;
-import dev.fusebox.operator.health.model.Since;
-import java.util.Set;
-import dev.fusebox.operator.rules.Reason;
-import dev.fusebox.operator.facts.PodFact;
-import java.util.Optional;
-import dev.fusebox.operator.health.model.Moment;
-import java.time.Instant;
-import dev.fusebox.operator.health.model.HealthEvent;
-import java.util.HashSet;
 import dev.fusebox.operator.facts.GroupSpec;
-import java.time.Duration;
+import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.facts.UnreadyMark;
+import dev.fusebox.operator.health.model.HealthEvent;
+import dev.fusebox.operator.health.model.Moment;
+import dev.fusebox.operator.health.model.Since;
 import dev.fusebox.operator.rules.Action;
 import dev.fusebox.operator.rules.MarkSituation.Witness;
+import dev.fusebox.operator.rules.Reason;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
 
 /**
  * Follows one pod that has, or may get, an {@link UnreadyMark}: what the operator has heard of it, how the last request
@@ -163,7 +163,8 @@ final class MarkedPod {
             case ANSWERED -> Witness.ANSWERED;
             case SILENT -> Witness.SILENT;
             case INCONCLUSIVE -> Witness.INCONCLUSIVE;
-            case DONE, NO_SERVICE, LAST_ENDPOINT, NEEDED_BY_BUDGET, NOT_FRESH, FORBIDDEN, NOT_ADMITTED -> Witness.NOT_ASKED;
+            case DONE, NO_SERVICE, LAST_ENDPOINT, NEEDED_BY_BUDGET, NOT_FRESH, FORBIDDEN, NOT_ADMITTED ->
+                Witness.NOT_ASKED;
         };
     }
 
@@ -178,11 +179,13 @@ final class MarkedPod {
         boolean first = task.dryRun() ? !dryRunReported : !told;
         dryRunReported = task.dryRun();
         if (task.dryRun()) {
-            return Optional.<HealthEvent>of(new HealthEvent.DryRun(action(task.pod()))).filter(any -> first);
+            return Optional.<HealthEvent>of(new HealthEvent.DryRun(action(task.pod())))
+                    .filter(any -> first);
         }
         told = true;
         leftAt = leftAt.or(() -> Optional.of(now.wall()));
-        return Optional.<HealthEvent>of(new HealthEvent.LeftServices(action(task.pod()), task.cause().why()))
+        return Optional.<HealthEvent>of(new HealthEvent.LeftServices(
+                        action(task.pod()), task.cause().why()))
                 .filter(any -> first);
     }
 

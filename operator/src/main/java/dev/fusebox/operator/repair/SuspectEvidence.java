@@ -1,9 +1,9 @@
 package dev.fusebox.operator.repair;
 
 import dev.fusebox.operator.facts.PodFact;
-import java.util.Map;
-import java.util.List;
 import dev.fusebox.operator.rules.Evidence;
+import java.util.List;
+import java.util.Map;
 
 /**
  * What the last review of a group has found, for the {@link MarkPlanner}.

@@ -1,12 +1,12 @@
 package dev.fusebox.operator.rules;
 
-import java.util.Set;
-import dev.fusebox.operator.facts.UnreadyMark;
-import dev.fusebox.operator.facts.RemediationPolicy;
-import dev.fusebox.operator.facts.PodFact;
-import java.util.Optional;
-import dev.fusebox.operator.facts.NodeFact;
 import dev.fusebox.operator.facts.GroupSpec;
+import dev.fusebox.operator.facts.NodeFact;
+import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.facts.RemediationPolicy;
+import dev.fusebox.operator.facts.UnreadyMark;
+import java.util.Optional;
+import java.util.Set;
 
 /**
  * Decides whether a failed pod is taken out of its Services, by an {@link UnreadyMark}. A wrong mark ends nothing, and a
@@ -96,7 +96,8 @@ public record MarkSituation(
             checkSilence(found);
         }
         found.add(Reason.TOO_MANY_MARKS, !fitsCap && !evidence.lease().isStale());
-        return againstAnyMark(spec, pod, node, grants).or(() -> found.all().stream().findFirst());
+        return againstAnyMark(spec, pod, node, grants)
+                .or(() -> found.all().stream().findFirst());
     }
 
     private void checkSilence(Obstacles found) {
@@ -108,7 +109,9 @@ public record MarkSituation(
             found.add(Reason.NO_FRESH_PROBES, !probes.confirmFailure());
         }
         found.add(Reason.NO_FRESH_PROBES, witness == Witness.NOT_ASKED);
-        found.add(Reason.NO_SECOND_WITNESS, witness == Witness.INCONCLUSIVE && !evidence.lease().isStale());
+        found.add(
+                Reason.NO_SECOND_WITNESS,
+                witness == Witness.INCONCLUSIVE && !evidence.lease().isStale());
     }
 
     /** Returns whether the answer of the pod itself can decide anything. */
@@ -121,7 +124,9 @@ public record MarkSituation(
 
     /** Returns whether the failure is known to be over, so that a mark is withdrawn. */
     public boolean hasRecovered() {
-        boolean silent = pod.mark().filter(mark -> mark.cause() == UnreadyMark.Cause.SILENT).isPresent();
+        boolean silent = pod.mark()
+                .filter(mark -> mark.cause() == UnreadyMark.Cause.SILENT)
+                .isPresent();
         boolean answers = evidence.probes().reached() || witness == Witness.ANSWERED;
         return !checkFails && (evidence.selfReport() == Evidence.SelfReport.RECOVERED || (silent && answers));
     }

@@ -12,7 +12,8 @@ import java.util.OptionalLong;
  * @param slow whether the member still answers its check, if late
  * @param holdsQuorum whether no majority is healthy without it
  */
-public record Members(Startup own, OptionalLong otherAwaySeconds, long besideHealthySeconds, boolean slow, boolean holdsQuorum) {
+public record Members(
+        Startup own, OptionalLong otherAwaySeconds, long besideHealthySeconds, boolean slow, boolean holdsQuorum) {
     /** All members have started. */
     public static final Members STARTED = new Members(Startup.DONE, OptionalLong.empty(), 0, false, false);
 }

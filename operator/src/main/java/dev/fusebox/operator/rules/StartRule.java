@@ -55,7 +55,9 @@ public final class StartRule {
             found.add(
                     Reason.OTHER_MEMBER_STARTING,
                     now.members().otherAwaySeconds().orElse(OTHER_MEMBER_WAIT_SECONDS) < OTHER_MEMBER_WAIT_SECONDS);
-            found.add(Reason.NEEDED_FOR_QUORUM, now.members().slow() && now.members().holdsQuorum());
+            found.add(
+                    Reason.NEEDED_FOR_QUORUM,
+                    now.members().slow() && now.members().holdsQuorum());
         }
         return found.all();
     }

@@ -1,23 +1,23 @@
 package dev.fusebox.operator.worker;
 
-import dev.fusebox.operator.facts.UnreadyMark;
-import java.util.function.Supplier;
-import java.util.Set;
-import dev.fusebox.operator.facts.ServiceEndpoints;
 import dev.fusebox.operator.facts.DisruptionBudget;
 import dev.fusebox.operator.facts.PodFact;
-import java.util.Optional;
+import dev.fusebox.operator.facts.ServiceEndpoints;
+import dev.fusebox.operator.facts.UnreadyMark;
 import dev.fusebox.operator.health.model.Moment;
-import dev.fusebox.operator.repair.MarkTask;
-import dev.fusebox.operator.repair.MarkResult;
-import dev.fusebox.operator.kubernetes.requests.MarkRequests;
-import java.util.List;
-import java.util.HashSet;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 import dev.fusebox.operator.kubernetes.requests.Answer;
+import dev.fusebox.operator.kubernetes.requests.MarkRequests;
 import dev.fusebox.operator.kubernetes.requests.MarkRequests.PodNow;
 import dev.fusebox.operator.kubernetes.requests.MarkRequests.Services;
+import dev.fusebox.operator.repair.MarkResult;
+import dev.fusebox.operator.repair.MarkTask;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -108,7 +108,11 @@ public record MarkWorker(MarkRequests api, Ports ports, String ownNode, Supplier
         if (task.dryRun() || read.get().fact().mark().isPresent()) {
             return MarkResult.DONE;
         }
-        LOG.info("pod={}/{} is taken out of its Services: {}", task.pod().namespace(), task.pod().name(), task.cause().why());
+        LOG.info(
+                "pod={}/{} is taken out of its Services: {}",
+                task.pod().namespace(),
+                task.pod().name(),
+                task.cause().why());
         return result(api.mark(read.get(), task.cause(), now.wall()));
     }
 

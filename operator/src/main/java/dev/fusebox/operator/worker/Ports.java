@@ -1,7 +1,7 @@
 package dev.fusebox.operator.worker;
 
-import java.util.Set;
 import java.time.Duration;
+import java.util.Set;
 
 /** Finds out whether the kernel of a pod answers. */
 public interface Ports {

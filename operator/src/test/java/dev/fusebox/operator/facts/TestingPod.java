@@ -1,8 +1,8 @@
 package dev.fusebox.operator.facts;
 
-import java.util.Optional;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 
 /** A pod that runs well in the namespace shop, but for what a test says otherwise. */

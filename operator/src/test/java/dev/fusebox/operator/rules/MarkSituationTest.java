@@ -2,17 +2,17 @@ package dev.fusebox.operator.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.facts.UnreadyMark;
-import dev.fusebox.operator.facts.Owner;
-import java.util.Optional;
-import java.util.List;
 import dev.fusebox.operator.facts.GroupType;
-import org.junit.jupiter.api.Test;
+import dev.fusebox.operator.facts.Owner;
 import dev.fusebox.operator.facts.RemediationPolicy.Mode;
 import dev.fusebox.operator.facts.RemediationPolicy.PodAction;
+import dev.fusebox.operator.facts.UnreadyMark;
 import dev.fusebox.operator.rules.Evidence.Probes;
 import dev.fusebox.operator.rules.MarkSituation.Peers;
 import dev.fusebox.operator.rules.MarkSituation.Witness;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
 
 /** Each test begins with a pod whose node has just died. Its Lease is still fresh, and every rule allows the mark. */
 class MarkSituationTest {
@@ -32,7 +32,14 @@ class MarkSituationTest {
     private MarkSituation situation() {
         RepairSituation facts = scene.situation();
         return new MarkSituation(
-                facts.spec(), facts.pod(), facts.node(), facts.evidence(), checkFails, witness, peers, fitsCap,
+                facts.spec(),
+                facts.pod(),
+                facts.node(),
+                facts.evidence(),
+                checkFails,
+                witness,
+                peers,
+                fitsCap,
                 facts.cluster().grants());
     }
 
@@ -117,7 +124,10 @@ class MarkSituationTest {
 
     @Test
     void silenceNeedsTheQuorumTwoZonesAndTheOperatorsOwnQuestion() {
-        for (Probes weak : List.of(new Probes(5, 3, 0, false, false), new Probes(5, 5, 0, true, false), new Probes(1, 1, 0, false, false))) {
+        for (Probes weak : List.of(
+                new Probes(5, 3, 0, false, false),
+                new Probes(5, 5, 0, true, false),
+                new Probes(1, 1, 0, false, false))) {
             scene.probes = weak;
             assertThat(obstacle()).contains(Reason.NO_FRESH_PROBES);
         }

@@ -95,7 +95,8 @@ class StartRuleTest {
         assertThat(keepsLastEndpoint(s -> slow(s, 599, false))).isTrue();
         assertThat(keepsLastEndpoint(s -> slow(s, 600, false))).isFalse();
         assertThat(keepsLastEndpoint(s -> slow(s, 0, true).faulty())).isFalse();
-        assertThat(keepsLastEndpoint(s -> slow(s, 0, true).members = Members.STARTED)).isFalse();
+        assertThat(keepsLastEndpoint(s -> slow(s, 0, true).members = Members.STARTED))
+                .isFalse();
     }
 
     private static boolean keepsLastEndpoint(Consumer<Scene> change) {

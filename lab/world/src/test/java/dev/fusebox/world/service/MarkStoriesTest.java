@@ -46,7 +46,11 @@ class MarkStoriesTest {
 
             System.out.printf(
                     "%s among %d: the pod leaves after %.1f s; %d requests fail, and %d in the twin%n",
-                    kind, members, leftAt, scene.endpoints().failedRequests(), twin.endpoints().failedRequests());
+                    kind,
+                    members,
+                    leftAt,
+                    scene.endpoints().failedRequests(),
+                    twin.endpoints().failedRequests());
             assertThat(leftAt).as(scene::timeline).isLessThanOrEqualTo(seconds);
             assertThat(scene.endpoints().failedRequests())
                     .as(scene::timeline)

@@ -59,8 +59,17 @@ record Outcome(
 
     @Override
     public String toString() {
-        StringBuilder text = new StringBuilder("seed %d: %s%n  %s%n  %d repairs and %d marks in %d s; %d failed requests, and %d in the twin"
-                .formatted(story.seed(), story.faults(), story.spec(), repairs, marks, seconds, failedRequests, twinsFailedRequests));
+        StringBuilder text = new StringBuilder(
+                "seed %d: %s%n  %s%n  %d repairs and %d marks in %d s; %d failed requests, and %d in the twin"
+                        .formatted(
+                                story.seed(),
+                                story.faults(),
+                                story.spec(),
+                                repairs,
+                                marks,
+                                seconds,
+                                failedRequests,
+                                twinsFailedRequests));
         violations.forEach(violation -> text.append("\n  ").append(violation));
         return text.toString();
     }

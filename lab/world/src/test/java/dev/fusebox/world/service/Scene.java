@@ -56,7 +56,8 @@ final class Scene implements AutoCloseable {
     double playUntil(BooleanSupplier condition, double end) {
         while (!condition.getAsBoolean() && now() < end) {
             service.world.run(STEP_SECONDS);
-            int serving = (int) service.pods().stream().filter(ServicePod::serves).count();
+            int serving =
+                    (int) service.pods().stream().filter(ServicePod::serves).count();
             fewestServing = Math.min(fewestServing, serving);
             service.endpoints.forEach(each ->
                     fewestEndpoints = Math.min(fewestEndpoints, each.routes().size()));

@@ -165,7 +165,8 @@ class ServiceRefereeTest {
 
     private void mark(ServicePod pod, Mark mark) {
         String patch = "{'status':{'conditions':[{'type':'Ready','status':'False','reason':'" + mark.reason + "'}]}}";
-        world.api.send("PATCH", path(pod) + "/status", "application/strategic-merge-patch+json", patch.replace('\'', '"'));
+        world.api.send(
+                "PATCH", path(pod) + "/status", "application/strategic-merge-patch+json", patch.replace('\'', '"'));
     }
 
     private ServicePod member(int index) {

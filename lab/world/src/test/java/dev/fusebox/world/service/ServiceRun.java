@@ -46,10 +46,14 @@ final class ServiceRun implements AutoCloseable {
     }
 
     private void inject(ServiceFault fault) {
-        fault.target(service).filter(any -> fault.kind() == ServiceFault.Kind.HANG).ifPresent(pod -> {
-            boolean hung = pod.main.server().filter(Server::hangs).isPresent();
-            hangs.put(fault, new Hang(pod, hung, service.endpoints.getFirst().failedRequestsAt(pod)));
-        });
+        fault.target(service)
+                .filter(any -> fault.kind() == ServiceFault.Kind.HANG)
+                .ifPresent(pod -> {
+                    boolean hung = pod.main.server().filter(Server::hangs).isPresent();
+                    hangs.put(
+                            fault,
+                            new Hang(pod, hung, service.endpoints.getFirst().failedRequestsAt(pod)));
+                });
         fault.inject(service);
     }
 

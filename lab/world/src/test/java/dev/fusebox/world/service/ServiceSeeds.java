@@ -63,7 +63,10 @@ final class ServiceSeeds {
                 all.stream().filter(outcome -> outcome.marks() > 0).count(),
                 all.stream().mapToInt(Outcome::failedRequests).sum(),
                 all.stream().mapToInt(Outcome::twinsFailedRequests).sum());
-        count(all, "failed under half as many requests as the twin", one -> 2 * one.failedRequests() < one.twinsFailedRequests());
+        count(
+                all,
+                "failed under half as many requests as the twin",
+                one -> 2 * one.failedRequests() < one.twinsFailedRequests());
         count(all, "had a quorum for over a minute longer than the twin", one -> one.quorumSecondsGained() > 60);
         count(all, "had a quorum for over a minute less than the twin", one -> one.quorumSecondsGained() < -60);
         count(all, "lost a quorum to a repair that had waited ten minutes", one -> one.quorumsAfterLongestDelay() > 0);

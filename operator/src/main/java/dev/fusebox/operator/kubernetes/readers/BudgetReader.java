@@ -44,7 +44,9 @@ public final class BudgetReader {
                 item.at("/status/desiredHealthy").asInt(),
                 item.at("/status/expectedPods").asInt(),
                 current && item.at("/status/disruptionsAllowed").asInt() > 0,
-                current && item.at("/status/currentHealthy").asInt() >= item.at("/status/desiredHealthy").asInt(),
+                current
+                        && item.at("/status/currentHealthy").asInt()
+                                >= item.at("/status/desiredHealthy").asInt(),
                 item.at("/status/conditions").findValuesAsText("reason").contains("SyncFailed"),
                 item.at("/spec/unhealthyPodEvictionPolicy").asText().equals("AlwaysAllow"));
     }

@@ -1,14 +1,14 @@
 package dev.fusebox.operator.kubernetes.readers;
 
-import java.util.Set;
-import dev.fusebox.operator.facts.ServiceEndpoints;
-import java.util.Optional;
-import java.util.Map;
-import java.util.List;
-import java.util.HashSet;
-import java.util.HashMap;
-import java.util.stream.Collectors;
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.fusebox.operator.facts.ServiceEndpoints;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Reads the EndpointSlices of a namespace. Pure. */
 public final class EndpointSliceReader {
@@ -25,9 +25,12 @@ public final class EndpointSliceReader {
     public static Optional<List<ServiceEndpoints>> ofWholeList(JsonNode list) {
         Map<String, List<JsonNode>> byService = list.path("items")
                 .valueStream()
-                .collect(Collectors.groupingBy(
-                        slice -> slice.at("/metadata/labels").path("kubernetes.io/service-name").asText()));
-        return Optional.of(byService.values().stream().map(EndpointSliceReader::service).toList())
+                .collect(Collectors.groupingBy(slice -> slice.at("/metadata/labels")
+                        .path("kubernetes.io/service-name")
+                        .asText()));
+        return Optional.of(byService.values().stream()
+                        .map(EndpointSliceReader::service)
+                        .toList())
                 .filter(all -> list.at("/metadata/continue").asText().isEmpty());
     }
 
@@ -51,7 +54,8 @@ public final class EndpointSliceReader {
     private static List<Integer> tcpPorts(JsonNode slice) {
         return slice.path("ports")
                 .valueStream()
-                .filter(port -> port.path("protocol").asText("TCP").equals("TCP") && port.path("port").asInt() > 0)
+                .filter(port -> port.path("protocol").asText("TCP").equals("TCP")
+                        && port.path("port").asInt() > 0)
                 .map(port -> port.path("port").asInt())
                 .toList();
     }

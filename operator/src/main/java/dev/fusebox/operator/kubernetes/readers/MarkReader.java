@@ -1,16 +1,16 @@
 package dev.fusebox.operator.kubernetes.readers;
 
 import dev.fusebox.operator.facts.UnreadyMark;
-import java.util.stream.Stream;
-import java.util.Optional;
-import java.util.Objects;
-import java.util.List;
-import java.time.Instant;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
 import io.fabric8.kubernetes.api.model.PodConditionBuilder;
 import io.fabric8.kubernetes.api.model.PodReadinessGate;
 import io.fabric8.kubernetes.api.model.PodStatusBuilder;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Separates Fusebox's {@link UnreadyMark} from what Kubernetes itself says about a pod. Pure. */
 public final class MarkReader {
@@ -51,12 +51,15 @@ public final class MarkReader {
         boolean ready = Stream.concat(
                         Stream.of(CONTAINERS_READY),
                         pod.getSpec().getReadinessGates().stream().map(PodReadinessGate::getConditionType))
-                .allMatch(type -> condition(pod, type).filter(its -> "True".equals(its.getStatus())).isPresent());
+                .allMatch(type -> condition(pod, type)
+                        .filter(its -> "True".equals(its.getStatus()))
+                        .isPresent());
         return new PodConditionBuilder()
                 .withType(READY)
                 .withStatus(ready ? "True" : "False")
-                .withLastTransitionTime(
-                        condition(pod, CONTAINERS_READY).map(PodCondition::getLastTransitionTime).orElse(null))
+                .withLastTransitionTime(condition(pod, CONTAINERS_READY)
+                        .map(PodCondition::getLastTransitionTime)
+                        .orElse(null))
                 .build();
     }
 

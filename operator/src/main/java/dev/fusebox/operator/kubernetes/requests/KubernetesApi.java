@@ -165,7 +165,8 @@ public final class KubernetesApi {
         return marked == Answer.ABSENT ? Answer.DONE : marked;
     }
 
-    static Reply patchStatus(ApiRequests requests, String podPath, Map<String, Object> preconditions, Map<String, Object> status) {
+    static Reply patchStatus(
+            ApiRequests requests, String podPath, Map<String, Object> preconditions, Map<String, Object> status) {
         return requests.patch(
                 podPath + "/status?fieldManager=" + FIELD_MANAGER,
                 "application/strategic-merge-patch+json",

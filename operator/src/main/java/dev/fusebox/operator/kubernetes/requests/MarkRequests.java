@@ -1,22 +1,22 @@
 package dev.fusebox.operator.kubernetes.requests;
 
-import org.jspecify.annotations.Nullable;
-import dev.fusebox.operator.facts.UnreadyMark;
-import dev.fusebox.operator.facts.ServiceEndpoints;
-import dev.fusebox.operator.kubernetes.readers.PodReader;
 import dev.fusebox.operator.facts.DisruptionBudget;
 import dev.fusebox.operator.facts.PodFact;
-import java.util.Optional;
-import dev.fusebox.operator.kubernetes.readers.MarkReader;
-import java.util.Map;
-import java.util.List;
-import java.time.Instant;
-import java.util.HashMap;
+import dev.fusebox.operator.facts.ServiceEndpoints;
+import dev.fusebox.operator.facts.UnreadyMark;
 import dev.fusebox.operator.kubernetes.readers.BudgetReader;
 import dev.fusebox.operator.kubernetes.readers.EndpointSliceReader;
+import dev.fusebox.operator.kubernetes.readers.MarkReader;
+import dev.fusebox.operator.kubernetes.readers.PodReader;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** The uncached requests for the {@link UnreadyMark} of a pod, without retries. Thread-safe. */
 public final class MarkRequests {
@@ -65,7 +65,12 @@ public final class MarkRequests {
     public Answer mark(PodNow pod, UnreadyMark.Cause cause, Instant now) {
         String message = "Fusebox has taken the pod out of its Services, because " + cause.why()
                 + ". See the events of its FailureGroup.";
-        return setReady(pod, "False", cause.reason(), message, now.truncatedTo(ChronoUnit.SECONDS).toString());
+        return setReady(
+                pod,
+                "False",
+                cause.reason(),
+                message,
+                now.truncatedTo(ChronoUnit.SECONDS).toString());
     }
 
     /** Restores the condition that the kubelet would report. */

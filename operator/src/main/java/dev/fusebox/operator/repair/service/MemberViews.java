@@ -86,7 +86,8 @@ public final class MemberViews {
             boolean slow = cluster.hears(pod)
                     && cluster.agents().supervisors(pod.uid()).answersLate();
             int othersWell = well.size() - (well.contains(pod.uid()) ? 1 : 0);
-            // The last three values serve two rules. When many members fail at once, repairs normally stop, but a member
+            // The last three values serve two rules. When many members fail at once, repairs normally stop, but a
+            // member
             // that has failed for long beside a working one is still repaired. When a member only answers its health
             // check late, and no majority works without it, it is kept for the quorum.
             views.put(

@@ -2,13 +2,13 @@ package dev.fusebox.operator.kubernetes.readers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.facts.UnreadyMark;
-import dev.fusebox.operator.facts.PodFact;
-import java.time.Instant;
 import dev.fusebox.operator.facts.ConditionStatus;
-import org.junit.jupiter.api.Test;
+import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.facts.UnreadyMark;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
 
 class MarkReaderTest {
     private static PodFact pod(String reason, String containersReady, String gate) {
@@ -31,7 +31,8 @@ class MarkReaderTest {
     void markIsNoEvidenceAgainstThePod() {
         PodFact pod = pod("FuseboxPodSilent", "True", "True");
 
-        assertThat(pod.mark()).contains(new UnreadyMark(UnreadyMark.Cause.SILENT, Instant.parse("2026-01-01T00:10:00Z")));
+        assertThat(pod.mark())
+                .contains(new UnreadyMark(UnreadyMark.Cause.SILENT, Instant.parse("2026-01-01T00:10:00Z")));
         assertThat(pod.ready()).isEqualTo(ConditionStatus.TRUE);
         assertThat(pod.isReadyByItself()).isTrue();
         assertThat(pod.containers().start().lostReadiness()).isFalse();

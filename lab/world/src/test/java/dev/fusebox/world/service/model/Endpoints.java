@@ -102,7 +102,8 @@ public final class Endpoints {
         syncedAt = service.now();
         if (!routes.equals(published)) {
             routes = published;
-            service.world.log("  Service " + name + " leads to " + routes + ", after " + failedRequests() + " failures");
+            service.world.log(
+                    "  Service " + name + " leads to " + routes + ", after " + failedRequests() + " failures");
         }
     }
 

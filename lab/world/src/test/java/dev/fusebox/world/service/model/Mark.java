@@ -15,6 +15,8 @@ public enum Mark {
     }
 
     static Optional<Mark> of(String reason) {
-        return Arrays.stream(values()).filter(mark -> mark.reason.equals(reason)).findFirst();
+        return Arrays.stream(values())
+                .filter(mark -> mark.reason.equals(reason))
+                .findFirst();
     }
 }

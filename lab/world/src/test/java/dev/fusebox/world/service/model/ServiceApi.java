@@ -12,7 +12,13 @@ import java.util.Set;
  */
 record ServiceApi(Service service, ApiServerModel model) implements ApiRequests {
     private static final Set<String> LISTS = Set.of(
-            "poddisruptionbudgets", "statefulsets", "deployments", "replicasets", "pods", "failuregroupprofiles", "endpointslices");
+            "poddisruptionbudgets",
+            "statefulsets",
+            "deployments",
+            "replicasets",
+            "pods",
+            "failuregroupprofiles",
+            "endpointslices");
 
     @Override
     public Reply send(String method, String pathAndQuery, String type, String body) {

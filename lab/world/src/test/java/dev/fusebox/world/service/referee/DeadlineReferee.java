@@ -125,7 +125,12 @@ final class DeadlineReferee {
         boolean delayed = anotherIsAway && clocks.delayedSeconds <= Waits.LONGEST_SECONDS + group.patienceSeconds();
         if (isStorm(pod, hasOutlastedAStorm(pod, clocks, others))) {
             waitFor(clocks, Waits.PAUSE_SECONDS);
-        } else if (delayed || mustWait() || pod.hasDisturbedAgent() || budgetForbids(pod) || quorumForbids(pod, others) || endpointForbids(pod, clocks)) {
+        } else if (delayed
+                || mustWait()
+                || pod.hasDisturbedAgent()
+                || budgetForbids(pod)
+                || quorumForbids(pod, others)
+                || endpointForbids(pod, clocks)) {
             waitFor(clocks, 0);
         }
         int waitSeconds = Math.max(clocks.mayRepairAfterSeconds, group.patienceSeconds());
