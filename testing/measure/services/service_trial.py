@@ -43,7 +43,8 @@ def install(cluster: Cluster, leader_is_lost: bool) -> None:
     cluster.uninstall()
     send_new_replicas_to(LOST_NODE if leader_is_lost else SPARE_NODE)
     cluster.install(
-        f"--set=podActions.enabled=true,nodeActions.enabled=true,replicas=1,nodeSelector.{OPERATOR_LABEL}=here"
+        "--set=podActions.enabled=true,nodeActions.enabled=true,nodeActions.namespaces={*},"
+        f"replicas=1,nodeSelector.{OPERATOR_LABEL}=here"
     )
     if leader_is_lost:
         until("a leader", cluster.leader)
