@@ -236,7 +236,7 @@ public final class Main implements Callable<Integer> {
                                         orders,
                                         moments)::run),
                                 new MarkWorker(
-                                        new MarkRequests(ApiRequests.of(client)),
+                                        new MarkRequests(ApiRequests.of(client), client.getKubernetesSerialization()),
                                         new TcpPorts(),
                                         System.getenv().getOrDefault("NODE_NAME", ""),
                                         moments)::run,

@@ -21,7 +21,6 @@ import dev.fusebox.operator.repair.Result;
 import dev.fusebox.operator.repair.Task;
 import dev.fusebox.operator.rules.BadNodeMark;
 import dev.fusebox.operator.rules.Grants;
-import dev.fusebox.proto.v1.AgentHello;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -41,8 +40,6 @@ import java.util.function.Consumer;
  * and keeps nothing of an earlier term.
  */
 public final class Hub {
-    private static final String QUARANTINED =
-            "its agent sent too many invalid messages, and may reconnect after 1 to 16 minutes. See the operator's log";
     private static final long TICK_NANOS = TickSchedule.TICK_NANOS;
 
     /** A loop that is this late may have missed that a member is back. */
@@ -63,7 +60,7 @@ public final class Hub {
     private final LoopLag loopLag = new LoopLag();
     private final Consumer<HubEffect> effects;
     private final ExitQuestions exits;
-    private final AgentReports reports;
+    private final AgentStreams streams;
     private final RunAdvisor advisor;
     private final RepairPlanner planner;
     private final MarkPlanner marks;
@@ -82,8 +79,11 @@ public final class Hub {
     /** Whether a group has a case, or has never been judged. */
     private boolean reviewWanted;
 
-    /** Whether a task has ended or a member has failed since the last review, so that the next must not wait. */
+    /** Whether a repair's task has ended since the last review, so that the next tick must bring one. */
     private boolean reviewDue;
+
+    /** Whether a mark may be a step further. Clients lose requests until it is set, so it waits for no tick. */
+    private boolean markDue;
 
     private volatile long tickAtNanos;
     private volatile boolean leading;
@@ -100,8 +100,10 @@ public final class Hub {
         this.epochStoredNanos = start.nanos();
         this.tickAtNanos = start.nanos() + TICK_NANOS;
         this.exits = new ExitQuestions(facts, effects);
-        this.reports = new AgentReports(agentStates, facts, groups, exits, effects);
         this.advisor = new RunAdvisor(agentStates, facts, groups, effects);
+        AgentReports reports = new AgentReports(agentStates, facts, groups, exits, effects);
+        this.streams = new AgentStreams(
+                agentStates, facts, groups, reports, exits, advisor, sizeLimits, probeAssignments, effects);
         this.planner = new RepairPlanner(facts, agentStates, grants, this::emit);
         this.marks = new MarkPlanner(
                 grants, this::emit, push -> send(List.of(push)), task -> effects.accept(new HubEffect.RunMark(task)));
@@ -112,7 +114,10 @@ public final class Hub {
     public void receive(HubInput input, Moment at) {
         now = at;
         switch (input) {
-            case HubInput.OfAgent fact -> onAgent(fact);
+            case HubInput.OfAgent fact -> {
+                streams.receive(fact, now);
+                markDue |= fact instanceof HubInput.AgentReported report && marks.heard(report.uid());
+            }
             case HubInput.OfCluster fact -> onCluster(fact);
             case HubInput.OfGroup fact -> onGroup(fact);
             case HubInput.RoleChanged(boolean leader) -> {
@@ -129,7 +134,7 @@ public final class Hub {
                 planner.ended(task, result, now);
             }
             case HubInput.MarkEnded ended -> {
-                reviewDue = true;
+                markDue = true;
                 marks.ended(ended.task(), ended.result(), now);
             }
         }
@@ -156,6 +161,12 @@ public final class Hub {
                 advisor.tick(leading, now.nanos());
                 sizeLimits.listNeeded(groups.all(), advisor.wrappedPods());
             }
+        }
+        if (markDue
+                || (tick
+                        && (reviewDue
+                                || marks.isUrgent(facts, now)
+                                || schedule.judges(reviewWanted, groups.podCount())))) {
             review();
         }
         return tick;
@@ -339,7 +350,7 @@ public final class Hub {
         facts.podGone(uid).ifPresent(pod -> {
             agentPods.remove(pod);
             send(groups.podGone(pod));
-            forgetAgent(uid);
+            streams.forget(uid);
         });
         return true;
     }
@@ -355,53 +366,6 @@ public final class Hub {
         if (!wasEvicted && pod.evicted()) {
             planner.onEviction(pod, now);
         }
-    }
-
-    private void onAgent(HubInput.OfAgent input) {
-        switch (input) {
-            case HubInput.AgentReported report -> {
-                reports.record(report.uid(), report.message(), now.nanos());
-                reports.confirmContacts(report.uid(), report.message().getIdle(), now);
-                advisor.reported(report.uid(), report.message().getIdle().getSupervisors());
-            }
-            case HubInput.AgentAttached(AgentHello hello) -> agentAttached(hello);
-            case HubInput.AgentDetached(String uid) -> {
-                agentStates.detached(uid, now.nanos());
-
-                groups.agentStateChanged(uid);
-                if (facts.pod(uid).isEmpty()) {
-                    // No deletion of a pod would ever remove this state.
-                    forgetAgent(uid);
-                }
-            }
-            case HubInput.AgentOverLimit(String uid, int limit) ->
-                facts.pod(uid).ifPresent(pod -> sizeLimits.refused(uid, limit));
-            case HubInput.AgentQuarantined(String uid) ->
-                facts.pod(uid).ifPresent(pod -> groups.of(uid).stream()
-                        .map(ManagedGroup::spec)
-                        .filter(spec -> spec.selects(pod))
-                        .forEach(spec -> emit(spec, new HealthEvent.ReporterQuarantined(pod.name(), QUARANTINED))));
-        }
-    }
-
-    private void agentAttached(AgentHello hello) {
-        String uid = hello.getMember();
-        agentStates.attached(hello, now.nanos());
-        sizeLimits.forget(uid);
-        groups.of(uid).forEach(group -> group.controller().reattached(uid));
-        groups.agentStateChanged(uid);
-        send(groups.dismissals(hello));
-        probeAssignments.reattached(uid);
-        exits.attached(uid);
-        advisor.attached(hello);
-    }
-
-    private void forgetAgent(String uid) {
-        sizeLimits.forget(uid);
-        agentStates.forget(uid);
-        probeAssignments.forget(uid);
-        exits.forget(uid);
-        advisor.forget(uid);
     }
 
     private void markGroupsOf(Set<String> podUids) {
@@ -461,10 +425,8 @@ public final class Hub {
 
     /** Judges all cases, and begins the next job. */
     private void review() {
-        if (!reviewDue && !marks.isUrgent(facts, now) && !schedule.judges(reviewWanted, groups.podCount())) {
-            return;
-        }
         reviewDue = false;
+        markDue = false;
         groups.markOldOrders(now.nanos());
         evaluateDirty();
         Map<String, RepairPlanner.Group> all = new LinkedHashMap<>();
@@ -501,7 +463,7 @@ public final class Hub {
     }
 
     private void emit(GroupSpec group, HealthEvent event) {
-        reviewDue |= event instanceof HealthEvent.Failed
+        markDue |= event instanceof HealthEvent.Failed
                 && group.remediation().mode() != RemediationPolicy.Mode.OBSERVE
                 && !group.isJob();
         effects.accept(new HubEffect.Emit(group, event));

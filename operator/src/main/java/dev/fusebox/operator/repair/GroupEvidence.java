@@ -276,6 +276,20 @@ final class GroupEvidence {
     }
 
     /**
+     * Returns the evidence for a mark. The first peer probes fail only after their timeout, while clients lose requests.
+     * So until they know more, the votes of a fresh verdict stand in for them.
+     */
+    Evidence withVotes(PodFact pod, Evidence evidence) {
+        Evidence.Probes probes = evidence.probes();
+        return Optional.ofNullable(cases.get(pod.uid()))
+                .filter(open -> cluster.probes().isFresh(open.openedNanos()))
+                .map(open -> open.votesAsProbes(othersSpanZones(pod)))
+                .filter(votes -> !probes.reached() && !probes.confirmFailure() && votes.failing() > probes.failing())
+                .map(evidence::with)
+                .orElse(evidence);
+    }
+
+    /**
      * Returns the evidence about a suspect whose failure began at {@code failedNanos}. Earlier probes do not count. Its
      * time to recover began at {@code patienceNanos}.
      */

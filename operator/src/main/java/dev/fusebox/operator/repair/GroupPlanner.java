@@ -183,7 +183,7 @@ public final class GroupPlanner {
         failures.keySet().retainAll(unwell);
         silent.update(group, pods, suspects, history, cluster);
         suspects.replaceAll((pod, evidence) -> evidence.with(silent.of(pod, group, cluster)));
-        lastFound = suspects.isEmpty() ? SuspectEvidence.NONE : new SuspectEvidence(suspects, found.others);
+        lastFound = SuspectEvidence.of(suspects, found);
         Limits limits = limits(group, suspects, found, cluster);
         if (failures.isEmpty() && silent.isEmpty()) {
             largestSize = 0;

@@ -59,6 +59,9 @@ public final class MarkPlanner {
     /** By the pod's UID. */
     private final Map<String, MarkedPod> pods = new LinkedHashMap<>();
 
+    /** The UIDs of the pods whose agents were asked, and have not spoken since. */
+    private final Set<String> asked = new HashSet<>();
+
     private int running;
 
     /** Creates a planner that passes its events, its questions to agents and its tasks to those receivers. */
@@ -83,12 +86,23 @@ public final class MarkPlanner {
                                         .isPresent()));
     }
 
+    /** Notes a message of the pod's agent. Returns whether a mark may have waited for it. */
+    public boolean heard(String uid) {
+        return asked.remove(uid);
+    }
+
     /** Begins the tasks that are due. The groups' planners must have had their review. */
     public void review(Collection<RepairPlanner.Group> groups, ClusterView cluster) {
         Review review = new Review(cluster);
         groups.forEach(review::ofSuspects);
         groups.forEach(review::ofMarks);
         pods.entrySet().removeIf(each -> !each.getValue().isBusy() && !review.kept.contains(each.getKey()));
+        asked.removeIf(uid -> pods.isEmpty() || cluster.facts().pod(uid).isEmpty());
+    }
+
+    private void ask(PodFact pod) {
+        asked.add(pod.uid());
+        agents.accept(new AgentPush(pod.uid(), QUESTION));
     }
 
     /** Records the end of a task. */
@@ -127,7 +141,7 @@ public final class MarkPlanner {
             }
             if (anyNew && now.leading()) {
                 // Their answers show that the operator is not cut off together with a few members.
-                suspects.others().forEach(pod -> agents.accept(new AgentPush(pod.uid(), QUESTION)));
+                suspects.others().forEach(MarkPlanner.this::ask);
             }
         }
 
@@ -233,11 +247,13 @@ public final class MarkPlanner {
                     .filter(member -> !member.node().equals(pod.node()) && cluster.hears(member))
                     .limit(HEALTHY_MEMBERS)
                     .toList();
-            Optional<String> accuserNode = healthy.stream()
-                    .map(PodFact::node)
-                    .findFirst()
+            // While no other member is heard, as under a new leader, silence would show nothing.
+            if (healthy.isEmpty()) {
+                return;
+            }
+            Optional<String> accuserNode = Optional.of(healthy.getFirst().node())
                     .filter(any -> situation.peers().isPair());
-            agents.accept(new AgentPush(pod.uid(), QUESTION));
+            ask(pod);
             begin(state, new MarkTask.Listen(pod, healthy, accuserNode));
         }
 

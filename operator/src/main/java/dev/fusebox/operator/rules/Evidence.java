@@ -68,6 +68,11 @@ public record Evidence(
         return new Evidence(selfReport, probes, detachedSeconds, lease, liveNeighbour, failedSeconds, known);
     }
 
+    /** Returns a copy with those probes. */
+    public Evidence with(Probes other) {
+        return new Evidence(selfReport, other, detachedSeconds, lease, liveNeighbour, failedSeconds, silence);
+    }
+
     /** Returns whether the member counts against maxUnhealthy. */
     public boolean isUnhealthy() {
         return selfReport == SelfReport.FAILED || (selfReport == SelfReport.NOTHING && !probes.reached());

@@ -118,7 +118,6 @@ public record MarkSituation(
     public boolean needsWitness() {
         return !checkFails
                 && !evidence.probes().reached()
-                && peers.areEnough()
                 && againstAnyMark(spec, pod, node, grants).isEmpty();
     }
 

@@ -6,6 +6,7 @@ import dev.fusebox.operator.kubernetes.requests.MarkRequests;
 import dev.fusebox.operator.repair.MarkTask;
 import dev.fusebox.operator.worker.MarkWorker;
 import dev.fusebox.operator.worker.Ports;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -13,6 +14,8 @@ import java.util.stream.Collectors;
 
 /** Runs a replica's tasks on the marks of pods, each on a thread of its own. Requests and connections take time. */
 final class ReplicaMarks {
+    private static final KubernetesSerialization JSON = new KubernetesSerialization();
+
     private static final double ONE_WAY_SECONDS = 0.003;
 
     private final World world;
@@ -27,7 +30,7 @@ final class ReplicaMarks {
     void start(MarkTask task) {
         Coroutine thread = new Coroutine(replica.process);
         MarkWorker worker = new MarkWorker(
-                new MarkRequests(requests(thread)),
+                new MarkRequests(requests(thread), JSON),
                 targets -> answering(thread, targets),
                 replica.node.map(node -> node.name).orElse("node-of-" + replica.name),
                 replica::now);

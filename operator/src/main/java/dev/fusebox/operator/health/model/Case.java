@@ -1,5 +1,6 @@
 package dev.fusebox.operator.health.model;
 
+import dev.fusebox.operator.rules.Evidence;
 import dev.fusebox.operator.rules.Reason;
 import dev.fusebox.proto.v1.VerdictKind;
 import java.time.Instant;
@@ -70,6 +71,22 @@ public record Case(
     /** Returns whether the case was made by {@link #ofFate}, so that the member itself has not failed. */
     public boolean isOfFate() {
         return verdict.equals(FATE);
+    }
+
+    /** Counts the votes that found the member unreachable as failing peer probes, one for each other node. */
+    public Evidence.Probes votesAsProbes(boolean needsTwoZones) {
+        List<Vote> counted = voters.stream()
+                .filter(vote -> is(VerdictKind.UNREACHABLE)
+                        && vote.counts()
+                        && !vote.node().equals(node))
+                .toList();
+        int nodes = (int) counted.stream().map(Vote::node).distinct().count();
+        long zones = counted.stream()
+                .map(Vote::zone)
+                .filter(zone -> !zone.isEmpty())
+                .distinct()
+                .count();
+        return new Evidence.Probes(nodes, nodes, 0, needsTwoZones && zones < 2, false);
     }
 
     /** Returns a copy with the votes that arrived later in the same epoch. */

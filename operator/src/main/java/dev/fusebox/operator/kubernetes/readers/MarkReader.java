@@ -3,7 +3,6 @@ package dev.fusebox.operator.kubernetes.readers;
 import dev.fusebox.operator.facts.UnreadyMark;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
-import io.fabric8.kubernetes.api.model.PodConditionBuilder;
 import io.fabric8.kubernetes.api.model.PodReadinessGate;
 import io.fabric8.kubernetes.api.model.PodStatusBuilder;
 import java.time.Instant;
@@ -54,13 +53,13 @@ public final class MarkReader {
                 .allMatch(type -> condition(pod, type)
                         .filter(its -> "True".equals(its.getStatus()))
                         .isPresent());
-        return new PodConditionBuilder()
-                .withType(READY)
-                .withStatus(ready ? "True" : "False")
-                .withLastTransitionTime(condition(pod, CONTAINERS_READY)
-                        .map(PodCondition::getLastTransitionTime)
-                        .orElse(null))
-                .build();
+        PodCondition own = new PodCondition();
+        own.setType(READY);
+        own.setStatus(ready ? "True" : "False");
+        condition(pod, CONTAINERS_READY)
+                .map(PodCondition::getLastTransitionTime)
+                .ifPresent(own::setLastTransitionTime);
+        return own;
     }
 
     private static Optional<PodCondition> condition(Pod pod, String type) {

@@ -104,7 +104,7 @@ public final class KubernetesApi {
 
     /** Reads the endpoints of the Services in a namespace. */
     public MarkRequests.Services services(String ns) {
-        return new MarkRequests(requests).services(ns);
+        return MarkRequests.services(requests, ns);
     }
 
     /** Reads the group {@code namespace/name}. */

@@ -10,6 +10,7 @@ import dev.fusebox.operator.kubernetes.readers.MarkReader;
 import dev.fusebox.operator.kubernetes.readers.PodReader;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** The uncached requests for the {@link UnreadyMark} of a pod, without retries. Thread-safe. */
 public final class MarkRequests {
     private final ApiRequests requests;
+    private final KubernetesSerialization json;
 
     /** A pod as it is now. A change is refused if the pod has another version by then. */
     public record PodNow(PodFact fact, String version, PodCondition ownReadiness) {}
@@ -28,12 +30,18 @@ public final class MarkRequests {
     /** The Services of a namespace; empty unless the answer is DONE. */
     public record Services(Answer answer, List<ServiceEndpoints> all) {}
 
-    public MarkRequests(ApiRequests requests) {
+    /** A mapper needs most of a second for its first pod, so {@code json} should be that of the watch of pods. */
+    public MarkRequests(ApiRequests requests, KubernetesSerialization json) {
+        this.json = json;
         this.requests = new RepairRequests(requests, false);
     }
 
     /** Reads the endpoints of the Services in a namespace. */
     public Services services(String namespace) {
+        return services(requests, namespace);
+    }
+
+    static Services services(ApiRequests requests, String namespace) {
         ApiRequests.Reply reply = requests.get(EndpointSliceReader.path(namespace));
         if (!reply.good()) {
             return new Services(reply.answer(), List.of());
@@ -55,7 +63,7 @@ public final class MarkRequests {
         ApiRequests.Reply reply = requests.get(path(planned));
         return Optional.of(reply)
                 .filter(ApiRequests.Reply::good)
-                .map(found -> KubernetesApi.convert(found.body(), Pod.class))
+                .map(found -> json.convertValue(found.body(), Pod.class))
                 .map(pod -> new PodNow(
                         PodReader.fact(pod), pod.getMetadata().getResourceVersion(), MarkReader.ownReadiness(pod)))
                 .filter(now -> now.fact().uid().equals(planned.uid()));
