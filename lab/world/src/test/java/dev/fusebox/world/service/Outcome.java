@@ -24,7 +24,8 @@ record Outcome(
         int seconds,
         int quorumSecondsGained,
         int quorumsAfterLongestDelay,
-        boolean leftAHungStart) {
+        boolean leftAHungStart,
+        boolean excusedByAFurtherHang) {
 
     /** Plays the story with Fusebox, then for as long without it, and passes on both timelines. */
     static Outcome of(Story story, Consumer<String> timelines) {
@@ -37,7 +38,7 @@ record Outcome(
             } catch (RuntimeException | AssertionError defect) {
                 throw new AssertionError(story + run.timeline(), defect);
             }
-            referee.compareRequests(twin.service, run.failedByHangsThatMissed(twin));
+            boolean excused = referee.compareRequests(twin.service, run.failedByHangsThatMissed(twin));
             timelines.accept("without Fusebox:" + twin.timeline() + "\nwith Fusebox:" + run.timeline());
             return new Outcome(
                     story,
@@ -49,7 +50,8 @@ record Outcome(
                     run.second(),
                     run.secondsWithQuorum() - twin.secondsWithQuorum(),
                     referee.quorumsAfterLongestDelay(),
-                    referee.leftAHungStart());
+                    referee.leftAHungStart(),
+                    excused);
         }
     }
 

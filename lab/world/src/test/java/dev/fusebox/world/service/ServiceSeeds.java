@@ -67,6 +67,7 @@ final class ServiceSeeds {
                 all,
                 "failed under half as many requests as the twin",
                 one -> 2 * one.failedRequests() < one.twinsFailedRequests());
+        count(all, "failed more requests by a hang that the twin did not meet", Outcome::excusedByAFurtherHang);
         count(all, "had a quorum for over a minute longer than the twin", one -> one.quorumSecondsGained() > 60);
         count(all, "had a quorum for over a minute less than the twin", one -> one.quorumSecondsGained() < -60);
         count(all, "lost a quorum to a repair that had waited ten minutes", one -> one.quorumsAfterLongestDelay() > 0);

@@ -48,17 +48,23 @@ public final class ServiceReferee {
      * Compares each client's failed requests with those of the twin, which has run for as long.
      *
      * @param unmatched the requests to the Service of all members that failed by faults which the twin did not meet
+     * @return whether the service has passed only because those requests do not count
      */
-    public void compareRequests(Service twin, int unmatched) {
+    public boolean compareRequests(Service twin, int unmatched) {
+        boolean excused = false;
         for (int i = 0; i < service.endpoints.size(); i++) {
             Endpoints own = service.endpoints.get(i);
             int twins = twin.endpoints.get(i).failedRequests();
-            if (own.failedRequests() - (i == 0 ? unmatched : 0) > twins + twins / 10 + 10) {
+            int excess = own.failedRequests() - (twins + twins / 10 + 10);
+            if (excess > (i == 0 ? unmatched : 0)) {
                 violation(
                         Rule.FAILS_REQUESTS,
                         own.failedRequests() + " requests to " + own.name + " fail, and " + twins + " in the twin");
+            } else {
+                excused |= excess > 0;
             }
         }
+        return excused;
     }
 
     /** Returns how often Fusebox has marked a pod, renewals included. */
