@@ -57,5 +57,8 @@ class ServiceClient:
 
     def outcomes(self) -> list[tuple[float, bool]]:
         """When each request began, and whether it was answered."""
-        lines = self._requests.read_text().split("\n")[:-1]
-        return [(float(at), outcome == "answered") for at, outcome in map(str.split, lines)]
+        return [(float(at), outcome == "answered") for at, outcome, *_ in self.lines()]
+
+    def lines(self) -> list[list[str]]:
+        """The words of each whole line that the client has printed."""
+        return [line.split() for line in self._requests.read_text().split("\n")[:-1]]

@@ -1,4 +1,4 @@
-"""Sends ten requests a second to the given address. Prints when each began, and whether it succeeded."""
+"""Sends ten requests a second to the given address. Prints when each began, whether it succeeded, and its own port."""
 
 import argparse
 import os
@@ -30,17 +30,20 @@ def is_answered(connection: socket.socket, options: argparse.Namespace) -> bool:
 
 
 def request(options: argparse.Namespace, idle: dict[int, socket.socket], slot: int) -> None:
-    began, connection = time.time(), idle.pop(slot, None)
+    began, kept = time.time(), idle.pop(slot, None)
+    connection = kept or socket.socket()
+    connection.settimeout(TIMEOUT_SECONDS)
     try:
-        connection = connection or socket.create_connection((options.address, options.port), TIMEOUT_SECONDS)
+        if not kept:
+            connection.connect((options.address, options.port))
         answered = is_answered(connection, options)
     except OSError:
         answered = False
-    if connection and answered and options.lasting:
+    os.write(1, f"{began} {'answered' if answered else 'failed'} {connection.getsockname()[1]}\n".encode())
+    if answered and options.lasting:
         idle[slot] = connection
-    elif connection:
+    else:
         connection.close()
-    os.write(1, f"{began} {'answered' if answered else 'failed'}\n".encode())
 
 
 def main() -> None:

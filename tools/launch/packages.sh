@@ -41,6 +41,7 @@ is_present() {
     maven) command -v mvn ;;
     nodejs) command -v node ;;
     postgresql) ls /usr/lib/postgresql/*/bin/initdb ;;
+    mariadb-server) [ -x /usr/sbin/mariadbd ] ;;
     nftables) command -v nft ;;
     *) command -v "$1" ;;
   esac >/dev/null 2>&1

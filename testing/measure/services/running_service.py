@@ -8,7 +8,7 @@ import steady_requests
 from driver import Cluster, Job, Json
 from driver.host import processes_in
 from service_client import ServiceClient
-from service_figures import Figures, Observed
+from service_figures import Figures, Observed, Request
 from service_setups import FUSEBOX, LOST_NODE, NAME, REDIS, Server, Workload
 
 
@@ -36,9 +36,16 @@ class RunningService(Job):
     def start_clients(self) -> None:
         server = self.server
         words = [f"--port={server.port}", f"--send={server.request.hex()}", f"--expect={server.answer.hex()}"]
-        self._client.start_requests(steady_requests.__file__, *words)
+        self._client.launch_requests(steady_requests.__file__, *words)
         if self._lasting:
-            self._lasting.start_requests(steady_requests.__file__, *words, "--lasting")
+            self._lasting.launch_requests(steady_requests.__file__, *words, "--lasting")
+
+    def require_answers(self) -> None:
+        def are_answered() -> bool:
+            latest = self._client.outcomes()[-steady_requests.PER_SECOND :]
+            return len(latest) == steady_requests.PER_SECOND and all(answered for _, answered in latest)
+
+        self.until("ten answered requests in a row", are_answered)
 
     @property
     def victim(self) -> str:
@@ -57,7 +64,8 @@ class RunningService(Job):
         # The status keeps only the newest incidents.
         statuses = [change.object.get("status", {}) for change in self.history]
         incidents = {each["id"]: each for status in statuses for each in status.get("incidents", [])}
-        requests, endpoints = self._client.outcomes(), self._client.ready_pods(fault_at)
+        requests = [Request(float(at), end == "answered", int(port)) for at, end, port in self._client.lines()]
+        endpoints = self._client.ready_pods(fault_at)
         seen = Observed(
             fault_at, healed_at, ended_at, victims, requests, endpoints, self._pod_changes, list(incidents.values())
         )

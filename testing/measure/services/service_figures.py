@@ -12,10 +12,18 @@ from driver.manifests import true_condition
 # By column. None is for something that did not happen during the run.
 Figures = dict[str, float | None]
 FAILED, LASTING, ERRORS = "failed requests", "failed on lasting connections", "errors for"
+ON_NEW_PORTS = "on new ports for"
 LEFT, BACK, ELSEWHERE = "left after", "back after the heal", "runs elsewhere after"
 MARKED, RESTARTED = "pods marked", "pods restarted or replaced"
-CLIENT_COLUMNS = [FAILED, LASTING, ERRORS, LEFT, BACK, ELSEWHERE, MARKED, RESTARTED]
-WAY_COLUMNS = ["fault to verdict", "to mark", "to EndpointSlice", "to last error"]
+CLIENT_COLUMNS = [FAILED, LASTING, ERRORS, ON_NEW_PORTS, LEFT, BACK, ELSEWHERE, MARKED, RESTARTED]
+WAY_COLUMNS = ["fault to verdict", "to mark", "to EndpointSlice", "to last error on a new port"]
+
+
+class Request(NamedTuple):
+    began_at: float
+    answered: bool
+    # The client's own port.
+    port: int
 
 
 class Observed(NamedTuple):
@@ -26,8 +34,7 @@ class Observed(NamedTuple):
     ended_at: float
     # The pods that the fault has hit, as they were before it.
     victims: list[Json]
-    # When each request began, and whether it was answered.
-    requests: list[tuple[float, bool]]
+    requests: list[Request]
     # The Service's ready endpoints at the fault, and after each change.
     endpoints: list[tuple[float, set[str]]]
     pods: list[Change]
@@ -61,7 +68,10 @@ def verdict_at(incident: Json) -> float:
 
 def figures(seen: Observed) -> Figures:
     victims = {pod["metadata"]["name"] for pod in seen.victims}
-    failed = [at for at, answered in seen.requests if not answered and seen.fault_at <= at < seen.ended_at]
+    failures = [each for each in seen.requests if not each.answered and seen.fault_at <= each.began_at < seen.ended_at]
+    failed = [each.began_at for each in failures]
+    # When a client takes the port of an unanswered connection again, conntrack sends it to the same pod as before.
+    on_new_ports = {each.port: each.began_at for each in sorted(failures, reverse=True)}.values()
     changes = [change for change in seen.pods if seen.fault_at <= change.at < seen.ended_at]
     endpoints = [(at, pods) for at, pods in seen.endpoints if at < seen.ended_at]
     marks: dict[str, float] = {}
@@ -82,10 +92,11 @@ def figures(seen: Observed) -> Figures:
         if (uid := pod["metadata"]["uid"]) in before
         and (restarts(pod) > restarts(before[uid]) or "deletionTimestamp" in pod["metadata"])
     }
-    way = [seen.fault_at, verdict, marked, left, max(failed, default=None)]
+    way = [seen.fault_at, verdict, marked, left, max(on_new_ports, default=None)]
     return {
         FAILED: len(failed),
         ERRORS: max(failed, default=seen.fault_at) - seen.fault_at,
+        ON_NEW_PORTS: max(on_new_ports, default=seen.fault_at) - seen.fault_at,
         LEFT: between(seen.fault_at, left),
         BACK: between(seen.healed_at, back),
         ELSEWHERE: between(seen.fault_at, first(moved)),

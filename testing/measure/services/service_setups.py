@@ -7,7 +7,7 @@ from driver import Json
 from driver.host_pods import host_spec
 from driver.manifests import INJECT, failure_group, headless_service, manifest, on_distinct_nodes
 
-FUSEBOX, CHART, QUICKEST = SETUPS = "Fusebox", "the chart's probes", "the quickest probes"
+FUSEBOX, CHART, QUICKEST = "Fusebox", "the chart's probes", "the quickest probes"
 # The spare node has the client and the operator. It is closed until all servers run, and then takes replacements.
 SPARE_NODE, *_, LOST_NODE = NODES = ["node1", "node2", "node3", "node4"]
 NAME, NOBODY = "store", 65534
@@ -100,14 +100,16 @@ SERVERS = {server.name: server for server in (REDIS, NATS, POSTGRES)}
 class Workload:
     kind: str = "StatefulSet"
     force_delete: bool = False
+    # Whether the fault shows only to a probe that needs the server's answer.
+    hangs: bool = False
 
 
-def probes(server: Server, setup: str) -> Json:
+def probes(server: Server, setup: str, workload: Workload) -> Json:
     connects = {"tcpSocket": {"port": server.port}}
     readiness, liveness = server.action | server.readiness, server.action | server.liveness
     if setup == QUICKEST:
-        # A command in the pod does not see that the pod has lost its network, but the kubelet's connection does.
-        readiness, liveness = server.action | probe(1, 1, 1), connects | probe(1, 1, 1)
+        # A command in the pod misses a lost network, and a connection misses a hang. So each fault gets the right one.
+        readiness = (server.action if workload.hangs else connects) | probe(1, 1, 1)
     return {"startupProbe": connects | probe(1, 1, 300), "readinessProbe": readiness, "livenessProbe": liveness}
 
 
@@ -122,7 +124,7 @@ def placement(server: Server, members: int) -> Json:
 def objects(server: Server, setup: str, workload: Workload, members: int, folders: dict[str, Path]) -> list[Json]:
     """A job without Fusebox drops the group and the label. `folders` are mounted in each pod."""
     spec = host_spec(["sh", "-c", server.script], folders) | placement(server, members)
-    spec["containers"][0] |= probes(server, setup) | {"securityContext": {"runAsUser": NOBODY}}
+    spec["containers"][0] |= probes(server, setup, workload) | {"securityContext": {"runAsUser": NOBODY}}
     if setup == QUICKEST:
         at_once = {"operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 0}
         spec["tolerations"] = [at_once | {"key": f"node.kubernetes.io/{key}"} for key in ("not-ready", "unreachable")]

@@ -1,4 +1,4 @@
-"""One run: a new installation and new services, side by side through one fault."""
+"""One run: new services, side by side through one fault."""
 
 import contextlib
 import shutil
@@ -16,8 +16,10 @@ from service_figures import Figures
 from service_setups import LOST_NODE, NOBODY, SPARE_NODE, Server
 
 OPERATOR_LABEL = "measure-operator"
-# A run goes on for at least this long after a cut has healed.
+# A run goes on for this long after a cut has healed.
 RETURN_SECONDS = 15
+# New programs keep the machine busy for about this long.
+SETTLE_SECONDS = 8
 
 
 @contextlib.contextmanager
@@ -61,7 +63,6 @@ def trial(
     cluster: Cluster, fault: Fault, sides: list[tuple[Server, str, int]], seconds: int, folders: dict[str, Path]
 ) -> list[Figures]:
     """Each side is a server, its setup and its number of members. Returns the figures of each."""
-    install(cluster, fault.hits_leader)
     before = cluster.namespaces()
     with contextlib.ExitStack() as stack:
         stack.callback(cluster.restore_nodes)
@@ -74,16 +75,20 @@ def trial(
         cluster.kubectl("uncordon", SPARE_NODE)
         for service in services:
             service.start_clients()
-        cluster.until_warm()
+        time.sleep(SETTLE_SECONDS)
+        # A leader that is lost repairs nothing, so its first minute does not matter.
+        if services[0].fusebox and not fault.hits_leader:
+            cluster.until_warm()
         for service in services:
             service.until_whole()
+            service.require_answers()
 
         times, healed_at = fault.make(services), None
         if fault.heals_after_seconds:
             sleep_until(times[0] + fault.heals_after_seconds)
             cluster.heal()
             healed_at = time.time()
-        lasts = max(seconds, (fault.heals_after_seconds or 0) + RETURN_SECONDS)
+        lasts = fault.heals_after_seconds + RETURN_SECONDS if fault.heals_after_seconds else seconds
         # Polling during the fault would take processor time from what is measured.
         sleep_until(times[-1] + lasts)
         results = [each.figures(fault.whole_node, at, healed_at, at + lasts) for each, at in zip(services, times)]

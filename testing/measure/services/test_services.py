@@ -11,9 +11,11 @@ from service_figures import (
     FAILED,
     LEFT,
     MARKED,
+    ON_NEW_PORTS,
     RESTARTED,
     WAY_COLUMNS,
     Observed,
+    Request,
     cell,
     figures,
 )
@@ -28,7 +30,8 @@ def pod(uid="old", node=LOST_NODE, ready="True", reason=None, restarts=0):
 
 def after_fault_at_100(*changes, healed_at=None, requests=(), endpoints=(), incidents=()):
     pods = [Change(at, "MODIFIED", each) for at, each in [(90, pod(restarts=1)), *changes]]
-    return figures(Observed(100, healed_at, 200, [pod()], requests, [(90, {"a", "b"}), *endpoints], pods, incidents))
+    sent = [Request(*(*each, port)[:3]) for port, each in enumerate(requests)]
+    return figures(Observed(100, healed_at, 200, [pod()], sent, [(90, {"a", "b"}), *endpoints], pods, incidents))
 
 
 def test_only_failed_requests_between_the_fault_and_the_end_count():
@@ -36,10 +39,15 @@ def test_only_failed_requests_between_the_fault_and_the_end_count():
     assert (found[FAILED], found[ERRORS]) == (2, 2)
 
 
+def test_failure_on_a_port_that_has_failed_before_counts_in_all_figures_but_that_of_new_ports():
+    found = after_fault_at_100(requests=[(101, False, 4000), (102, False, 4002), (150, False, 4000)])
+    assert (found[FAILED], found[ERRORS], found[ON_NEW_PORTS]) == (3, 50, 2)
+
+
 def test_fault_without_effect_has_no_errors_and_no_times():
     found = after_fault_at_100(requests=[(101, True)])
     assert {column: value for column, value in found.items() if value is not None} == dict.fromkeys(
-        [FAILED, ERRORS, MARKED, RESTARTED], 0
+        [FAILED, ERRORS, ON_NEW_PORTS, MARKED, RESTARTED], 0
     )
 
 
