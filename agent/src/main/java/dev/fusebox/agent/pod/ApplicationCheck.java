@@ -62,6 +62,12 @@ public record ApplicationCheck(Kind kind, int periodMilliseconds, int timeoutMil
         public TcpPort(int port) {
             this(port, "", List.of());
         }
+
+        /** The texts may hold a password, or bytes that do not belong in a log. */
+        @Override
+        public String toString() {
+            return "TcpPort[port=" + port + "]";
+        }
     }
 
     /** A call to {@code grpc.health.v1.Health} on 127.0.0.1; succeeds with SERVING. */
