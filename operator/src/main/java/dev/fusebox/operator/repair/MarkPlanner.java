@@ -158,7 +158,8 @@ public final class MarkPlanner {
                 state.forgetWitness();
             }
             MarkSituation situation = situation(group, pod, evidence, others, state);
-            (situation.hasRecovered() ? recovered : failing).add(pod.uid());
+            boolean givesWay = !situation.fitsCap() && cluster.answersLate(pod);
+            (situation.hasRecovered() || givesWay ? recovered : failing).add(pod.uid());
             if (!mayMark(group, pod) || !now.leading() || wanted.contains(pod.uid())) {
                 return;
             }
@@ -201,10 +202,15 @@ public final class MarkPlanner {
                     grants);
         }
 
-        /** The silent pods of one node count as one, because the node explains them. */
+        /**
+         * The silent pods of one node count as one, because the node explains them. A slow pod still serves, so it gives
+         * its place to one that does not.
+         */
         private boolean fitsCap(GroupSpec spec, PodFact pod, boolean checkFails, List<PodFact> members) {
+            boolean slow = cluster.answersLate(pod);
             Set<String> taken = members.stream()
                     .filter(member -> !cluster.stale().contains(member.node()))
+                    .filter(member -> slow ? !member.uid().equals(pod.uid()) : !cluster.answersLate(member))
                     .flatMap(member -> Stream.ofNullable(pods.get(member.uid()))
                             .flatMap(state -> state.claim.stream())
                             .map(cause -> cause == UnreadyMark.Cause.SILENT ? member.node() : member.uid()))

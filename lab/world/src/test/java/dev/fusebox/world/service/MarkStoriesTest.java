@@ -147,6 +147,20 @@ class MarkStoriesTest {
     }
 
     @Test
+    void slowMemberGivesItsMarkToAHungOne() {
+        ServiceSpec spec = service(ServiceSpec.Kind.PARALLEL_STATEFUL_SET, 3, Budget.NONE, false, false);
+        try (Scene scene = new Scene(spec, true, slow(0, 0), new ServiceFault(12, Kind.HANG, 1, 0))) {
+            scene.playUntil(12);
+            assertThat(scene.marks()).as(scene::timeline).isPositive();
+
+            double changedAt = scene.playUntil(() -> scene.routesTo(0) && !scene.routesTo(1), LASTING_SECONDS);
+
+            assertThat(changedAt - 12).as(scene::timeline).isLessThanOrEqualTo(6);
+            assertThat(scene.violations()).as(scene::timeline).isEmpty();
+        }
+    }
+
+    @Test
     void slowPrimaryStaysInItsService() {
         ServiceSpec spec = service(ServiceSpec.Kind.PARALLEL_STATEFUL_SET, 3, Budget.QUORUM, false, true);
         try (Scene scene = new Scene(spec, true, slow(0, 0))) {

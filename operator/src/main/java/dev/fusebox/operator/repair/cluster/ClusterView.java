@@ -101,6 +101,11 @@ public record ClusterView(
                 .isPresent();
     }
 
+    /** Returns whether the pod's application has missed its check, but passes it with more time. */
+    public boolean answersLate(PodFact pod) {
+        return hears(pod) && agents.supervisors(pod.uid()).answersLate();
+    }
+
     /** Returns whether the pod's command runs under a supervisor for the given group. */
     public boolean isSupervised(PodFact pod, String group) {
         return agents.supervisors(pod.uid()).supervise(pod, group);

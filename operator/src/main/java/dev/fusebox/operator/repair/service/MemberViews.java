@@ -83,8 +83,7 @@ public final class MemberViews {
             boolean otherAway = mayServe && (podIsMissing || away.size() > (away.contains(pod.uid()) ? 1 : 0));
             waits.otherAwayNanos += otherAway ? nowNanos - waits.updatedNanos : 0;
             waits.updatedNanos = nowNanos;
-            boolean slow = cluster.hears(pod)
-                    && cluster.agents().supervisors(pod.uid()).answersLate();
+            boolean slow = cluster.answersLate(pod);
             int othersWell = well.size() - (well.contains(pod.uid()) ? 1 : 0);
             // The last three values serve two rules. When many members fail at once, repairs normally stop, but a
             // member
