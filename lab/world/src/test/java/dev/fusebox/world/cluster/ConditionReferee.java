@@ -21,12 +21,12 @@ final class ConditionReferee {
     private final List<String> violations = new ArrayList<>();
 
     /**
-     * The evictions after one burn share an id, and so do the node actions for all members of a node. The late job of a
+     * The evictions after one burn share an id, and so do all steps of the repair of a node. The late job of a
      * deposed leader says nothing about its successor's attempts.
      */
-    private record Attempt(Hub hub, String id, String podUid) {
+    private record Attempt(Hub hub, String id, String podUid, boolean onNode) {
         Attempt(Hub hub, Situation plan) {
-            this(hub, plan.id(), plan.pod().uid());
+            this(hub, plan.id(), plan.pod().uid(), plan.onNode());
         }
     }
 

@@ -72,7 +72,10 @@ final class ConditionsReferee {
         return situation.hasSpentActions()
                 || service.pods().stream()
                         .filter(pod -> service.spec.isStatefulSet() || !pod.isDeleted())
-                        .anyMatch(pod -> symptoms.hadFaultWithin(pod, 1) || pod.hasDisturbedAgent() || isOverdue(pod));
+                        .anyMatch(pod -> symptoms.hadFaultWithin(pod, 1)
+                                || pod.hasDisturbedAgent()
+                                || (pod.isDeleted() && pod.node.kubeletSilent)
+                                || isOverdue(pod));
     }
 
     private boolean isOverdue(ServicePod pod) {

@@ -128,6 +128,7 @@ final class DeadlineReferee {
         } else if (delayed
                 || mustWait()
                 || pod.hasDisturbedAgent()
+                || pod.node.kubeletSilent
                 || budgetForbids(pod)
                 || quorumForbids(pod, others)
                 || endpointForbids(pod, clocks)) {
