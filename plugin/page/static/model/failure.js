@@ -33,7 +33,11 @@ const WORDS = {
   ],
   Hung: ["Hung", "hung", "The pod answered, but the program made no progress, and the others waited for it."],
   Unhealthy: ["Unhealthy", "became unhealthy", "The application failed its check, or reported a failure."],
-  LinkBroken: ["Link broken", "could not be reached by some members", "Other members, or the operator, still got an answer."],
+  LinkBroken: [
+    "Link broken",
+    "could not be reached by some members",
+    "Other members, or the operator, still got an answer.",
+  ],
   Left: ["Left", "left the group", "That happens when a pod ends, or is deleted or evicted."],
   Joined: ["Joined", "joined the group", "A new member begins a new epoch."],
   Requested: ["Asked to burn", "asked for a new epoch", "The application burnt the fuse itself."],
