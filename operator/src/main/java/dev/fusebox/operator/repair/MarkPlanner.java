@@ -18,7 +18,9 @@ import dev.fusebox.operator.rules.MarkSituation.Peers;
 import dev.fusebox.operator.rules.Reason;
 import dev.fusebox.proto.v1.OperatorAck;
 import dev.fusebox.proto.v1.OperatorMessage;
+import java.time.Duration;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -47,6 +49,9 @@ public final class MarkPlanner {
     /** For this long after a failure, each tick brings a review, because the evidence arrives in that time. */
     private static final int URGENT_SECONDS = 3;
 
+    /** The time in which the result of a check reaches a review. */
+    private static final int REPORT_MILLISECONDS = 2_000;
+
     private static final OperatorMessage QUESTION = OperatorMessage.newBuilder()
             .setAck(OperatorAck.newBuilder().setHardLeases(true).setAsksForSummary(true))
             .build();
@@ -61,6 +66,9 @@ public final class MarkPlanner {
 
     /** The UIDs of the pods whose agents were asked, and have not spoken since. */
     private final Set<String> asked = new HashSet<>();
+
+    /** When each suspect was last seen unready, by its UID. */
+    private final Map<String, Long> unreadyNanos = new HashMap<>();
 
     private int running;
 
@@ -97,6 +105,7 @@ public final class MarkPlanner {
         groups.forEach(review::ofSuspects);
         groups.forEach(review::ofMarks);
         pods.entrySet().removeIf(each -> !each.getValue().isBusy() && !review.kept.contains(each.getKey()));
+        unreadyNanos.keySet().retainAll(review.suspected);
         asked.removeIf(uid -> pods.isEmpty() || cluster.facts().pod(uid).isEmpty());
     }
 
@@ -117,6 +126,7 @@ public final class MarkPlanner {
         private final ClusterView cluster;
         private final Moment now;
         private final Set<String> kept = new HashSet<>();
+        private final Set<String> suspected = new HashSet<>();
         private final Set<String> wanted = new HashSet<>();
         private final Set<String> failing = new HashSet<>();
         private final Set<String> recovered = new HashSet<>();
@@ -131,6 +141,10 @@ public final class MarkPlanner {
             boolean anyNew = false;
             for (Map.Entry<PodFact, Evidence> suspect : suspects.evidence().entrySet()) {
                 PodFact pod = suspect.getKey();
+                suspected.add(pod.uid());
+                if (!pod.isReadyByItself()) {
+                    unreadyNanos.put(pod.uid(), now.nanos());
+                }
                 boolean concerned = pod.mark().isPresent()
                         || pods.containsKey(pod.uid())
                         || (pod.isReadyByItself() && mayMark(group, pod));
@@ -189,7 +203,9 @@ public final class MarkPlanner {
                                     .isPresent())
                     .count();
             long nodes = members.stream().map(PodFact::node).distinct().count();
-            boolean checkFails = evidence.selfReport() == Evidence.SelfReport.FAILED && reportsFailure(pod);
+            boolean checkFails = evidence.selfReport() == Evidence.SelfReport.FAILED
+                    && reportsFailure(pod)
+                    && !hasJustTurnedReady(group.spec(), pod);
             return new MarkSituation(
                     group.spec(),
                     pod,
@@ -200,6 +216,16 @@ public final class MarkPlanner {
                     new Peers(members.size(), (int) connected, (int) nodes),
                     fitsCap(group.spec(), pod, checkFails, members),
                     grants);
+        }
+
+        /** When a failed pod turns ready, as after a crash, its agent's report is out of date until the next check. */
+        private boolean hasJustTurnedReady(GroupSpec spec, PodFact pod) {
+            Long unreadyAt = unreadyNanos.get(pod.uid());
+            Duration nextReport = Duration.ofMillis(spec.application()
+                            .map(check -> check.getPeriodMilliseconds() + check.getTimeoutMilliseconds())
+                            .orElse(0))
+                    .plusMillis(REPORT_MILLISECONDS);
+            return pod.isReadyByItself() && unreadyAt != null && now.nanos() - unreadyAt < nextReport.toNanos();
         }
 
         /**

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * What the clients of a service feel. Its group has the default detection and a check, its readiness probe has
@@ -197,6 +198,22 @@ class MarkStoriesTest {
             assertThat(scene.fewestEndpoints()).as(scene::timeline).isPositive();
             assertThat(scene.fewestServing()).as(scene::timeline).isGreaterThanOrEqualTo(twin.fewestServing());
             assertThat(scene.violations()).as(scene::timeline).isEmpty();
+        }
+    }
+
+    /** The seeds vary whether the kubelet's probe or the agent's check is the first to see the new server. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3})
+    void serverThatIsReadyAgainAfterACrashIsNotMarked(int seed) {
+        ServiceSpec usual = statefulSet(3);
+        ServiceSpec probedOften = new ServiceSpec(
+                usual.kind(), 3, usual.start(), Readiness.STRICT, usual.budget(), usual.group(), usual.setting());
+        Story story = new Story(seed, probedOften, List.of(new ServiceFault(0, Kind.CRASH, 1, 0)));
+        try (Scene scene = new Scene(story, true)) {
+            scene.playUntil(40);
+
+            assertThat(scene.routesTo(1)).as(scene::timeline).isTrue();
+            assertThat(scene.marks()).as(scene::timeline).isZero();
         }
     }
 
