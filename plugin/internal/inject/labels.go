@@ -65,7 +65,7 @@ func (p *pod) annotate() {
 	delete(p.annotations(), notInjected)
 	p.annotations()[agentFrom] = "inject"
 	p.appendTo("cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes", stateVolume, filesVolume)
-	peers := fmt.Sprint(p.settings.peerPort())
+	peers := fmt.Sprint(p.settings.PeerPort().ContainerPort)
 	if p.namespaceLabel("istio-injection") == "enabled" || p.namespaceLabel("istio.io/rev") != "" ||
 		has(p.Labels, "istio.io/rev") || p.Labels["sidecar.istio.io/inject"] == "true" {
 		p.appendTo("traffic.sidecar.istio.io/excludeInboundPorts", peers, "7118")

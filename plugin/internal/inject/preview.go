@@ -23,6 +23,10 @@ type Preview struct {
 	// HasAgent is true if the pod has or gets an agent. NoAgent says why not, if a label asks for one.
 	HasAgent bool
 	NoAgent  Obstacle
+	// AgentRequests are those of that agent.
+	AgentRequests corev1.ResourceList
+	// LacksClusterDNS is true if the pod cannot look up the operator's Service.
+	LacksClusterDNS bool
 	// Supervised is the container that runs under fusebox-run, or nil. NotWrapped says why not, if the label asks for it.
 	Supervised *corev1.Container
 	NotWrapped Obstacle
@@ -36,6 +40,14 @@ type Preview struct {
 	DeviceHolder string
 	// Wrapper has the words that the label would put in front of the command.
 	Wrapper []string
+}
+
+// OwnContainers returns the containers and sidecars, without the agent.
+func (p *Preview) OwnContainers() []corev1.Container {
+	sidecars := slices.DeleteFunc(slices.Clone(p.Spec.InitContainers), func(c corev1.Container) bool {
+		return c.RestartPolicy == nil || *c.RestartPolicy != corev1.ContainerRestartPolicyAlways
+	})
+	return slices.DeleteFunc(slices.Concat(p.Spec.Containers, sidecars), func(c corev1.Container) bool { return c.Name == agentName })
 }
 
 // Previews returns one Preview for each pod template, and changes nothing. The Namespace object is nil if it is not known.
@@ -69,12 +81,18 @@ func (p *pod) meetsAdmission() bool {
 }
 
 func (p *pod) previewAgent(preview *Preview) {
+	var resources object
 	if p.hasAgent() {
-		preview.HasAgent = true
+		preview.HasAgent, resources = true, field[object](agentOf(p.spec()), "resources")
 	} else if p.meetsAdmission() {
 		preview.NoAgent = p.skipReason()
-		preview.HasAgent = !preview.NoAgent.Exists()
+		preview.HasAgent, resources = !preview.NoAgent.Exists(), p.agentResources()
 	}
+	var typed corev1.ResourceRequirements
+	if preview.HasAgent && convert(resources, &typed) == nil {
+		preview.AgentRequests = typed.Requests
+	}
+	preview.LacksClusterDNS = p.lacksClusterDNS()
 }
 
 func (p *pod) previewCommand(preview *Preview) {

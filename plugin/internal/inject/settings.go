@@ -24,7 +24,8 @@ type Settings struct {
 	// guaranteed holds the agent's resources in a Guaranteed pod.
 	guaranteed object
 	// chart is inject.yaml.
-	chart object
+	chart     object
+	namespace string
 	// areDefaults is true if the settings say nothing about the user's cluster.
 	areDefaults bool
 }
@@ -61,6 +62,7 @@ func ReadSettings(configMap manifest.Object) (*Settings, error) {
 		volumes:    field[[]any](spec, "volumes"),
 		guaranteed: field[object](guaranteed, "resources"),
 		chart:      read("inject.yaml"),
+		namespace:  field[string](configMap, "metadata", "namespace"),
 	}
 	if problem != nil || s.chart == nil || s.guaranteed == nil ||
 		convert(s.agent, &s.container) != nil || len(s.container.Ports) == 0 {
@@ -87,7 +89,11 @@ func (s *Settings) Watches(namespace string) bool {
 	return len(watched) == 0 || slices.Contains(watched, any(namespace))
 }
 
-func (s *Settings) peerPort() int32 { return s.container.Ports[0].ContainerPort }
+// PeerPort returns the port on which agents listen for each other.
+func (s *Settings) PeerPort() corev1.ContainerPort { return s.container.Ports[0] }
+
+// OperatorNamespace returns the namespace of the release.
+func (s *Settings) OperatorNamespace() string { return s.namespace }
 
 func agentOf(spec object) object {
 	if agent := named(field[[]any](spec, "initContainers"), agentName); agent != nil {

@@ -27,7 +27,7 @@ func (p *pod) skipReason() Obstacle {
 		return Obstacle{"with hostNetwork the agent takes ports of the node",
 			"to allow that, label the pod itself fusebox.dev/inject=true"}
 	case slices.ContainsFunc(p.allContainers(), p.usesAgentPort):
-		return Obstacle{fmt.Sprintf("a container uses one of the ports %d, 7117 and 7118", p.settings.peerPort()),
+		return Obstacle{fmt.Sprintf("a container uses one of the ports %d, 7117 and 7118", p.settings.PeerPort().ContainerPort),
 			"add the agent with the snippet and give it other ports"}
 	case slices.ContainsFunc(p.Spec.Volumes, takesAgentVolume):
 		return Obstacle{"the volume fusebox-state or fusebox-files is not an emptyDir", "rename it"}
@@ -41,7 +41,7 @@ func (p *pod) skipReason() Obstacle {
 func (p *pod) usesAgentPort(c corev1.Container) bool {
 	return slices.ContainsFunc(c.Ports, func(port corev1.ContainerPort) bool {
 		return (port.Protocol == "" || port.Protocol == corev1.ProtocolTCP) &&
-			slices.Contains([]int32{p.settings.peerPort(), 7117, 7118}, port.ContainerPort)
+			slices.Contains([]int32{p.settings.PeerPort().ContainerPort, 7117, 7118}, port.ContainerPort)
 	})
 }
 

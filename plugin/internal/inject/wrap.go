@@ -26,11 +26,11 @@ func runsSupervisor(c corev1.Container) bool {
 	return slices.ContainsFunc(slices.Concat(c.Command, c.Args), namesRunProgram.MatchString)
 }
 
-// A pod with name servers or hosts of its own, or with the label inject, is trusted to find the operator.
+// A pod with name servers or hosts of its own is trusted to find the operator.
 func (p *pod) lacksClusterDNS() bool {
 	policy := cmp.Or(p.Spec.DNSPolicy, corev1.DNSClusterFirst)
 	return (policy == corev1.DNSDefault || p.Spec.HostNetwork && policy == corev1.DNSClusterFirst) &&
-		p.Spec.DNSConfig == nil && len(p.Spec.HostAliases) == 0 && p.Labels[injectLabel] != "true"
+		p.Spec.DNSConfig == nil && len(p.Spec.HostAliases) == 0
 }
 
 // getsWrapper says whether the label wraps the command, also one that a TrainJob has yet to supply.
@@ -129,7 +129,7 @@ func (p *pod) notWrappedReason(application *corev1.Container) Obstacle {
 		return Obstacle{"an initializer runs before the other pods, so it cannot wait for them", remedy}
 	case (p.jobSet || has(p.Labels, "jobset.sigs.k8s.io/jobset-name")) && slices.ContainsFunc(p.allContainers(), restartsPod):
 		return Obstacle{"the in-place restart of JobSet has its own barrier", remedy}
-	case p.lacksClusterDNS():
+	case p.lacksClusterDNS() && p.Labels[injectLabel] != "true":
 		return Obstacle{"without the DNS of the cluster the agent cannot find the operator",
 			"set dnsPolicy to ClusterFirstWithHostNet"}
 	case len(application.Command) == 0:

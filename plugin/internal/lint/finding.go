@@ -51,15 +51,21 @@ const (
 
 // The reasons that only a manifest shows.
 const (
+	AutoscalerCountsAgent  Reason = "AutoscalerCountsAgent"
+	CheckPortUnknown       Reason = "CheckPortUnknown"
+	ClusterDNSMissing      Reason = "ClusterDNSMissing"
 	EndsLate               Reason = "EndsLate"
 	GroupLabelMissing      Reason = "GroupLabelMissing"
 	InitContainerWaits     Reason = "InitContainerWaits"
 	InvalidObject          Reason = "InvalidObject"
 	InvalidOption          Reason = "InvalidOption"
+	JobAmongServers        Reason = "JobAmongServers"
 	MinMembersTooHigh      Reason = "MinMembersTooHigh"
 	MisplacedLabel         Reason = "MisplacedLabel"
 	MistypedKey            Reason = "MistypedKey"
 	MistypedValue          Reason = "MistypedValue"
+	NamespaceMismatch      Reason = "NamespaceMismatch"
+	PortsBlocked           Reason = "PortsBlocked"
 	ScriptHidesCrash       Reason = "ScriptHidesCrash"
 	SelectorMismatch       Reason = "SelectorMismatch"
 	ServiceKeepsFailedPods Reason = "ServiceKeepsFailedPods"

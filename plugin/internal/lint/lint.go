@@ -19,7 +19,8 @@ type Surroundings struct {
 	Settings *inject.Settings
 	// Namespace is the object's Namespace, or nil if that is not known.
 	Namespace manifest.Object
-	// Neighbours are the known FailureGroupProfiles, FailureGroups and Services of that namespace. Other kinds are ignored.
+	// Neighbours are the known FailureGroupProfiles, FailureGroups, Services, NetworkPolicies and
+	// HorizontalPodAutoscalers of that namespace. Other kinds are ignored.
 	Neighbours []manifest.Object
 }
 
@@ -35,6 +36,8 @@ func run(object manifest.Object, around Surroundings) *linter {
 	l.checkLabels()
 	for i := range l.pods {
 		l.checkPod(&l.pods[i])
+		l.checkNetwork(&l.pods[i])
+		l.checkAutoscalers(&l.pods[i])
 	}
 	if !slices.ContainsFunc(l.pods, func(pod inject.Preview) bool { return pod.Unreadable.Exists() }) {
 		l.checkWorkload()

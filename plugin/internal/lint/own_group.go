@@ -65,6 +65,8 @@ func (l *linter) checkOwnGroup(workloads []*linter) {
 		return
 	}
 	l.checkMinMembers(selected)
+	l.checkJobAmongServers(selected)
+	l.checkPortOfCheck(selected)
 	remediation := field[manifest.Object](l.object, "spec", "remediation")
 	if remediation["mode"] == "Enforce" && remediation["podAction"] != "None" &&
 		remediation["actOnPeersOnly"] != true && remediation["replace"] != true {

@@ -47,7 +47,7 @@ type Template struct {
 	WaitsForOperator string `json:"waitsForOperator,omitempty"`
 }
 
-// Files checks objects together: the Namespaces, profiles, groups, Services and workloads among them count for the others.
+// Files checks objects together: the Namespaces, the workloads and their neighbours count for each other.
 // An object that names no namespace is in the given one, which can be empty.
 func Files(sources []Source, settings *inject.Settings, namespace string) Report {
 	namespaceOf := func(object manifest.Object) string {
@@ -58,7 +58,7 @@ func Files(sources []Source, settings *inject.Settings, namespace string) Report
 		switch each.Object["kind"] {
 		case "Namespace":
 			namespaces[nameOf(each.Object)] = each.Object
-		case "FailureGroup", "FailureGroupProfile", "Service":
+		case "FailureGroup", "FailureGroupProfile", "Service", "NetworkPolicy", "HorizontalPodAutoscaler":
 			neighbours[namespaceOf(each.Object)] = append(neighbours[namespaceOf(each.Object)], each.Object)
 		}
 	}
@@ -73,6 +73,7 @@ func Files(sources []Source, settings *inject.Settings, namespace string) Report
 	report := Report{Objects: []Checked{}}
 	for i, each := range sources {
 		linters[i].checkOwnGroup(workloads[namespaceOf(each.Object)])
+		linters[i].checkNamespace(namespaceOf(each.Object), workloads)
 		report.add(each.File, linters[i])
 	}
 	return report
