@@ -53,7 +53,7 @@ func (l *linter) checkNetworkPolicies(pod *inject.Preview) {
 	if len(blocked) > 0 {
 		l.add(pod, Warning, PortsBlocked,
 			"The agents cannot work, because "+policies+" allows no traffic "+strings.Join(blocked, ", nor ")+".",
-			"Add a NetworkPolicy that allows it. docs/operate/registries.md has one.")
+			"Add a NetworkPolicy that allows that traffic.")
 		return
 	}
 	served := declaredPorts(pod)

@@ -178,5 +178,5 @@ func (l *linter) checkAgentForOwnGroup(pod *inject.Preview) {
 	}
 	l.add(pod, severity, AgentMissing,
 		"FailureGroup "+nameOf(l.Neighbours[i])+" selects these pods, but they get no agent"+condition+".",
-		"Label the pod template "+injectLabel+`: "true".`)
+		"Label the pod template "+injectLabel+`: "true". If these pods are no members, narrow the selector instead.`)
 }

@@ -3,6 +3,7 @@ package lint
 import (
 	"slices"
 
+	appsv1 "k8s.io/api/apps/v1"
 	"k8s.io/apimachinery/pkg/labels"
 
 	"fusebox.dev/plugin/internal/inject"
@@ -38,7 +39,7 @@ func asksForMarks(settings manifest.Object) bool {
 // checkServices finds the Services that go on sending requests to a failed pod.
 func (l *linter) checkServices() {
 	for _, service := range l.Neighbours {
-		if service["kind"] != "Service" || !field[bool](service, "spec", "publishNotReadyAddresses") {
+		if service["kind"] != "Service" || !field[bool](service, "spec", "publishNotReadyAddresses") || selectsOnePod(service) {
 			continue
 		}
 		if slices.ContainsFunc(l.pods, func(pod inject.Preview) bool {
@@ -49,6 +50,12 @@ func (l *linter) checkServices() {
 				"Remove that setting, or send the clients' requests through a second Service without it.")
 		}
 	}
+}
+
+// selectsOnePod is true for the Service that gives one pod of a StatefulSet its address. It has no other pod to use.
+func selectsOnePod(service manifest.Object) bool {
+	selector := field[manifest.Object](service, "spec", "selector")
+	return has(selector, appsv1.StatefulSetPodNameLabel) || has(selector, appsv1.PodIndexLabel)
 }
 
 // namesPod says whether the Service is the headless one that gives the pod its name in DNS. Members find each other by

@@ -14,6 +14,7 @@ func TestServiceThatPublishesUnreadyPodsIsReportedUnlessItNamesThem(t *testing.T
 	expect(t, warning, "", store, marks, with(clients, "clients", "peers"))
 	expect(t, "", "", store, marks, with(headless, "clients", "peers"))
 	expect(t, "", "", store, marks, with(clients, "true", "false"))
+	expect(t, "", "", store, marks, with(clients, "app: store", "statefulset.kubernetes.io/pod-name: store-0"))
 	expect(t, "", "", store, marks, with(clients, "app: store", "app: other"))
 	expect(t, "", "", store, marks, with(clients, "selector: {app: store},", ""))
 	expect(t, "", "", store, marks, with(clients, "name: clients", "name: clients, namespace: other"))
