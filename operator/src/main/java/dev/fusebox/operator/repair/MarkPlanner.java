@@ -249,7 +249,7 @@ public final class MarkPlanner {
         private void takeOut(RepairPlanner.Group group, MarkSituation situation, MarkedPod state) {
             PodFact pod = situation.pod();
             Set<String> out = situation.checkFails() ? othersOut(group, pod, state) : Set.of();
-            if (state.needsTakeOut(out, now.nanos()) && running < MAX_RUNNING) {
+            if (state.needsTakeOut(situation.cause(), out, now.nanos()) && running < MAX_RUNNING) {
                 boolean dryRun = group.spec().remediation().mode() == RemediationPolicy.Mode.DRY_RUN;
                 begin(state, new MarkTask.TakeOut(pod, situation.cause(), out, now.nanos(), dryRun));
             }

@@ -109,9 +109,12 @@ final class MarkedPod {
         leftAt = leftAt.or(() -> pod.mark().map(UnreadyMark::since));
     }
 
-    /** Returns whether the mark is missing, or other pods have left or returned, so that the pod may be a last endpoint. */
-    boolean needsTakeOut(Set<String> othersOut, long nowNanos) {
-        if (!othersOut.equals(out)) {
+    /**
+     * Returns whether the mark is missing, or must be judged again. When its cause has changed, or other pods have left or
+     * returned, the pod may have to stay as a last endpoint.
+     */
+    boolean needsTakeOut(UnreadyMark.Cause cause, Set<String> othersOut, long nowNanos) {
+        if (claim.orElse(cause) != cause || !othersOut.equals(out)) {
             return !isBusy();
         }
         return !isBusy() && !(confirmed && (marked || dryRunReported)) && writes.isDue(nowNanos);

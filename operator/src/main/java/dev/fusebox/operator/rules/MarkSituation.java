@@ -121,13 +121,17 @@ public record MarkSituation(
                 && againstAnyMark(spec, pod, node, grants).isEmpty();
     }
 
-    /** Returns whether the failure is known to be over, so that a mark is withdrawn. */
+    /**
+     * Returns whether the cause of the mark is known to be over, so that it is withdrawn unless the rules allow a new one.
+     * The report of a failed check ends a silence too.
+     */
     public boolean hasRecovered() {
         boolean silent = pod.mark()
                 .filter(mark -> mark.cause() == UnreadyMark.Cause.SILENT)
                 .isPresent();
         boolean answers = evidence.probes().reached() || witness == Witness.ANSWERED;
-        return !checkFails && (evidence.selfReport() == Evidence.SelfReport.RECOVERED || (silent && answers));
+        return (silent && (answers || checkFails))
+                || (!checkFails && evidence.selfReport() == Evidence.SelfReport.RECOVERED);
     }
 
     public UnreadyMark.Cause cause() {

@@ -173,6 +173,16 @@ class MarkSituationTest {
     }
 
     @Test
+    void reportOfAFailedCheckEndsOnlyAMarkForSilence() {
+        checkFails = true;
+        scene.pod.marked(new UnreadyMark(UnreadyMark.Cause.SILENT, Scene.NOW));
+        assertThat(situation().hasRecovered()).isTrue();
+
+        scene.pod.marked(new UnreadyMark(UnreadyMark.Cause.CHECK_FAILED, Scene.NOW));
+        assertThat(situation().hasRecovered()).isFalse();
+    }
+
+    @Test
     void answerEndsAMarkForSilenceButNotOneForAFailedCheck() {
         witness = Witness.ANSWERED;
         scene.pod.marked(new UnreadyMark(UnreadyMark.Cause.SILENT, Scene.NOW));

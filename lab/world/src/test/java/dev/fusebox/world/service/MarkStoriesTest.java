@@ -201,6 +201,19 @@ class MarkStoriesTest {
         }
     }
 
+    @Test
+    void primaryThatIsSlowAfterACutReturnsToItsService() {
+        ServiceSpec spec = service(ServiceSpec.Kind.PARALLEL_STATEFUL_SET, 3, Budget.ONE_AT_A_TIME, false, true);
+        try (Scene scene = new Scene(spec, true, new ServiceFault(0, Kind.CUT_NODE, 0, 12), slow(5, 0))) {
+            scene.playUntil(11.9);
+            assertThat(scene.routesTo(0)).as(scene::timeline).isFalse();
+
+            assertThat(scene.playUntil(() -> scene.routesTo(0), LASTING_SECONDS))
+                    .as(scene::timeline)
+                    .isLessThanOrEqualTo(12 + 5);
+        }
+    }
+
     /** The seeds vary whether the kubelet's probe or the agent's check is the first to see the new server. */
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3})
