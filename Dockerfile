@@ -7,6 +7,10 @@ FROM ${BASE} AS sources
 # jlink strips its libraries with binutils. Debian's Go fetches the version that run/go.mod names.
 RUN apt-get update -q && DEBIAN_FRONTEND=noninteractive apt-get install -q -y --no-install-recommends \
     binutils ca-certificates golang-go maven openjdk-25-jdk-headless openssl python3
+# Debian's Maven is too old for this build, and only fetches the right one.
+ARG MAVEN=3.10.3
+RUN mvn -B -q dependency:unpack -Dartifact=org.apache.maven:apache-maven:$MAVEN:tar.gz:bin -DoutputDirectory=/opt
+ENV PATH=/opt/apache-maven-$MAVEN/bin:$PATH
 ENV MAVEN_OPTS=-Dmaven.repo.local=/cache/maven GOPATH=/cache/go GOCACHE=/cache/go-build
 WORKDIR /src
 COPY . .

@@ -12,11 +12,6 @@
   <name>Fusebox API</name>
   <description>FailureGroup as Java classes; the CRD is generated from them.</description>
 
-  <properties>
-    <!-- The CRD generator loads these classes in Maven's own JVM, which may be a 17. -->
-    <maven.compiler.release>17</maven.compiler.release>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.fabric8</groupId>

@@ -32,6 +32,15 @@ jobs:
       with:
         distribution: temurin
         java-version: "25"
+    - uses: stCarolas/setup-maven@v5
+      with:
+        maven-version: 3.10.3
+    - uses: actions/setup-python@v6
+      with:
+        python-version-file: .python-version
+    - uses: actions/setup-node@v5
+      with:
+        node-version-file: plugin/page/package.json
     - uses: actions/setup-go@v6
       with:
         go-version-file: run/go.mod

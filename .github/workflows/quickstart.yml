@@ -25,6 +25,9 @@ jobs:
     - uses: actions/checkout@v5
       with:
         persist-credentials: false
+    - uses: actions/setup-python@v6
+      with:
+        python-version-file: .python-version
     - uses: azure/setup-helm@v4
     - uses: helm/kind-action@v1
       with:

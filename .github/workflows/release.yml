@@ -56,7 +56,7 @@ jobs:
     - name: Install what the actions and the build need
       run: |
         apt-get update -q
-        apt-get install -q -y --no-install-recommends ca-certificates git openssl python3 skopeo
+        apt-get install -q -y --no-install-recommends ca-certificates git openssl skopeo
     - uses: actions/checkout@v5
       with:
         persist-credentials: false
@@ -64,6 +64,12 @@ jobs:
       with:
         distribution: temurin
         java-version: "25"
+    - uses: stCarolas/setup-maven@v5
+      with:
+        maven-version: 3.10.3
+    - uses: actions/setup-python@v6
+      with:
+        python-version-file: .python-version
     - uses: actions/setup-go@v6
       with:
         go-version-file: run/go.mod

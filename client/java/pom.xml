@@ -13,6 +13,12 @@
   <name>Fusebox client</name>
   <description>Java client for the Fusebox agent, which notifies a distributed job when a member fails.</description>
 
+  <properties>
+    <!-- The client runs in its users' programs, on their Java. Its tests run on ours. -->
+    <maven.compiler.release>21</maven.compiler.release>
+    <maven.compiler.testRelease>25</maven.compiler.testRelease>
+  </properties>
+
   <build>
     <resources>
       <resource>

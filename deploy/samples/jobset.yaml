@@ -42,7 +42,7 @@ spec:
             restartPolicy: Never
             containers:
             - name: train
-              image: python:3.13-slim
+              image: python:3.15-slim
               command: [python, /program/train.py]
               # With its own ranks, the job also starts while Fusebox's operator is down.
               env:

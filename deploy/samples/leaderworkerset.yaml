@@ -27,7 +27,7 @@ spec:
         terminationGracePeriodSeconds: 10
         containers:
         - name: serve
-          image: python:3.13-slim
+          image: python:3.15-slim
           command: [python, /program/serve.py]
           # With its own ranks, the server also starts while Fusebox's operator is down.
           env:

@@ -28,7 +28,7 @@ spec:
           terminationGracePeriodSeconds: 10
           containers:
           - name: pytorch
-            image: python:3.13-slim
+            image: python:3.15-slim
             command: [python, /program/train.py]
             resources:
               requests: {cpu: 20m, memory: 32Mi}

@@ -18,7 +18,7 @@ spec:
       terminationGracePeriodSeconds: 10
       containers:
       - name: shard
-        image: python:3.13-slim
+        image: python:3.15-slim
         command:
         - sh
         - -c

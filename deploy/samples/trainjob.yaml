@@ -47,7 +47,7 @@ spec:
                 restartPolicy: Never
                 containers:
                 - name: node
-                  image: python:3.13-slim
+                  image: python:3.15-slim
                   command: [python, /program/train.py]
                   resources:
                     requests: {cpu: 20m, memory: 32Mi}

@@ -25,7 +25,7 @@ class Refusal(Exception):
         self.status |= {"reason": reason, "message": message, "details": details or {}}
 
     @staticmethod
-    def unknown_path() -> "Refusal":
+    def unknown_path() -> Refusal:
         return Refusal(404, "NotFound", "the server could not find the requested resource")
 
 

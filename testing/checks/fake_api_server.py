@@ -49,7 +49,7 @@ class FakeApiServer:
         self.server: ThreadingHTTPServer | None = None
         self.port = 0
 
-    def __enter__(self) -> "FakeApiServer":
+    def __enter__(self) -> FakeApiServer:
         self.start()
         return self
 

@@ -20,7 +20,7 @@ def completes(address: str, tokens: int, timeout_seconds: float) -> bool:
             connection.request("POST", "/v1/completions", body, {"Content-Type": "application/json"})
             answer = connection.getresponse()
             return answer.status == 200 and b'"length"' in answer.read()
-    except (OSError, http.client.HTTPException):
+    except OSError, http.client.HTTPException:
         return False
 
 

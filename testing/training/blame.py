@@ -23,7 +23,7 @@ class Blame:
     @classmethod
     def of(
         cls, kind: str, title: str, hit: str, epoch: int, incidents: list[dict[str, Any]], logs: dict[str, str]
-    ) -> "Blame":
+    ) -> Blame:
         incident = next((one for one in incidents if one["epoch"] == epoch), {})
         named = re.findall(rf"epoch {epoch} (?:may have )?ended because (\S+) failed first", "\n".join(logs.values()))
         charged = [pod for pod, log in logs.items() if f"this pod's command caused the end of epoch {epoch}:" in log]

@@ -1,9 +1,9 @@
 # Sourced after packages.sh: the JDK and Maven.
 # shellcheck shell=sh
 
-oldest_jdk=21
+oldest_jdk=25
 
-# jdk_version HOME: the feature version (21, 25, ...) of a JDK with a compiler; nothing for anything else.
+# jdk_version HOME: the feature version (25, 26, ...) of a JDK with a compiler; nothing for anything else.
 jdk_version() {
   [ -x "$1/bin/javac" ] && sed -n 's/^JAVA_VERSION="\([0-9]*\).*/\1/p' "$1/release" 2>/dev/null
 }
@@ -26,7 +26,7 @@ newest_jdk() {
 use_jdk() {
   home=$(newest_jdk)
   if [ -z "$home" ] && may_install; then
-    for package in openjdk-25-jdk-headless openjdk-21-jdk-headless temurin-25-jdk temurin-21-jdk; do
+    for package in openjdk-25-jdk-headless temurin-25-jdk; do
       if has_package "$package"; then
         install_packages "$package"
         home=$(newest_jdk)
@@ -42,15 +42,9 @@ use_jdk() {
 # use_maven: `mvn` is there afterwards, and runs on the JDK of use_jdk.
 use_maven() {
   use_jdk
-  need maven
-  # Debian's Maven resets the colours of a terminal at its end, also where there are neither.
-  MAVEN_OPTS="${MAVEN_OPTS-} -Djansi.noreset=true"
-  export MAVEN_OPTS
-  # Newer JDKs warn about what Maven's own libraries do.
-  if [ "$(jdk_version "$JAVA_HOME")" -ge 23 ]; then
-    MAVEN_OPTS="${MAVEN_OPTS-} --sun-misc-unsafe-memory-access=allow"
-    export MAVEN_OPTS
-  fi
+  is_present maven || fail "Maven 3.10 or later is missing: install it from maven.apache.org, and put it on the PATH"
+  # The JDK warns about what Maven's own libraries do.
+  export MAVEN_OPTS="${MAVEN_OPTS-} --sun-misc-unsafe-memory-access=allow"
 }
 
 # maven ARGUMENT...: runs Maven quietly in the checkout, with one module per core at a time.

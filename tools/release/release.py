@@ -18,7 +18,7 @@ from release_steps import ROOT, ReleaseError, need_packages, output_of, step
 
 HELP = """Builds the release into one folder, with SHA256SUMS and licence files: the image archives, the chart's
 archive, the plain manifest, the sidecar snippet, a sample, fusebox-run, the agent for use outside Kubernetes, the
-kubectl plugin, and the clients for Python and Java. It needs Maven, a JDK >= 21, Go, Python 3 and helm, and skopeo
+kubectl plugin, and the clients for Python and Java. It needs Maven, a JDK >= 25, Go, Python 3 and helm, and skopeo
 for --registry. Images that are already built from the same sources are reused."""
 
 
@@ -74,7 +74,7 @@ def main() -> None:
     folder, registry, multi_arch, download_url = parse_options(version)
     if registry:
         registry.check_reachable()
-    need_packages("maven", "python3-venv", *(["skopeo"] if registry else []))
+    need_packages("python3-venv", *(["skopeo"] if registry else []))
     output_of(ROOT / "tools/go", "version")
     output_of(ROOT / "tools/generate", "--check")
 

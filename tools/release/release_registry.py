@@ -31,7 +31,7 @@ class Registry:
     plain_http: bool
 
     @staticmethod
-    def parse(text: str, plain_http: bool) -> "Registry":
+    def parse(text: str, plain_http: bool) -> Registry:
         address = text.removeprefix("oci://").rstrip("/")
         match = ADDRESS.fullmatch(address)
         if not match or not 0 < int(match["port"] or 1) < 65536:

@@ -18,7 +18,7 @@ class Results:
     # The failed tests. A failure of a whole suite or file has no entry here.
     cases: list[Case] = field(default_factory=list)
 
-    def add(self, other: "Results") -> None:
+    def add(self, other: Results) -> None:
         self.passed += other.passed
         self.failed += other.failed
         self.skipped += other.skipped

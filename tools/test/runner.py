@@ -20,7 +20,7 @@ from results import Case, Results
 PROGRESS_SECONDS = 30
 STOP_SECONDS = 20
 LOG_LINES_SHOWN = 300
-NEEDS_IN_WORDS = {"jdk": "a JDK >= 21", "clone": "a git clone", "history": "the git history (git fetch --unshallow)"}
+NEEDS_IN_WORDS = {"jdk": "a JDK >= 25", "clone": "a git clone", "history": "the git history (git fetch --unshallow)"}
 # While a suite has failed, not started or not finished, this file in its folder holds the arguments that repeat it.
 REPEAT = "repeat.json"
 # The runner holds the other end of the standard input, so a suite ends even if the runner gets SIGKILL.

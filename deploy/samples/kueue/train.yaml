@@ -34,7 +34,7 @@ spec:
             terminationGracePeriodSeconds: 10
             containers:
             - name: train
-              image: python:3.13-slim
+              image: python:3.15-slim
               command: [sh, -c, 'echo "rank $RANK of $WORLD_SIZE runs"; exec sleep 3600']
               # With its own ranks, the job also starts while Fusebox's operator is down.
               env:

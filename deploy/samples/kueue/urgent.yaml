@@ -16,7 +16,7 @@ spec:
             terminationGracePeriodSeconds: 1
             containers:
             - name: urgent
-              image: python:3.13-slim
+              image: python:3.15-slim
               command: [sleep, "3600"]
               resources:
                 requests: {cpu: 200m}

@@ -17,7 +17,7 @@ def build(*command: str | Path, cwd: Path | None = None) -> str:
 @functools.cache
 def jdk_tool(name: str) -> Path:
     home = build("sh", "-c", '. "$0" && newest_jdk', ROOT / "tools/launch/java.sh").strip()
-    assert home, "a JDK 21 or later is missing: install one and set JAVA_HOME"
+    assert home, "a JDK 25 or later is missing: install one and set JAVA_HOME"
     return Path(home, "bin", name)
 
 

@@ -18,7 +18,7 @@ class SilentRelay(socketserver.ThreadingTCPServer):
         self.known: set[socket.socket] = set()
 
     @contextlib.contextmanager
-    def running(self) -> Iterator["SilentRelay"]:
+    def running(self) -> Iterator[SilentRelay]:
         threading.Thread(target=self.serve_forever, daemon=True).start()
         try:
             yield self

@@ -1,6 +1,6 @@
 """Invented messages of the stream, one for each thing that the page can show."""
 
-from datetime import datetime, timedelta, timezone
+from datetime import UTC, datetime, timedelta
 from typing import Any
 
 Json = dict[str, Any]
@@ -16,7 +16,7 @@ LINKS = {"Killed": "Refused", "Frozen": "Unresponsive", "Silent": "Silent", "Cut
 
 
 def ago(seconds: float) -> str:
-    return (datetime(2026, 3, 2, 12, tzinfo=timezone.utc) - timedelta(seconds=seconds)).isoformat()
+    return (datetime(2026, 3, 2, 12, tzinfo=UTC) - timedelta(seconds=seconds)).isoformat()
 
 
 def status_of(message: Json) -> Json:

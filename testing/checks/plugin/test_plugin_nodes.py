@@ -2,7 +2,7 @@
 
 import json
 import re
-from datetime import datetime, timedelta, timezone
+from datetime import UTC, datetime, timedelta
 from typing import Any
 
 import pytest
@@ -10,7 +10,7 @@ from fake_api_server import FakeApiServer
 
 
 def record(*entries: str, boot: str = "1f3a9c02", days: int = 20) -> str:
-    at = (datetime.now(timezone.utc) - timedelta(days=days)).strftime("%Y-%m-%dT%H:%M:%SZ")
+    at = (datetime.now(UTC) - timedelta(days=days)).strftime("%Y-%m-%dT%H:%M:%SZ")
     return json.dumps([{"at": at, "what": what, "group": "a/first", "boot": boot} for what in entries])
 
 
@@ -22,7 +22,7 @@ def add_node(api: FakeApiServer, name: str, effect: str = "", cordoned: bool = F
 
 
 def test_status_says_what_happened_on_each_node_and_how_to_clear_it(program):
-    since = int((datetime.now(timezone.utc) - timedelta(days=30)).timestamp())
+    since = int((datetime.now(UTC) - timedelta(days=30)).timestamp())
     add_node(program, "sound")
     add_node(program, "damaged", record='[{"at": "\33[2J')
     add_node(program, "old", was_bad=f"b/third/move-7-1f3a9c02-1.RepeatedFailure.{since}.taint")

@@ -23,7 +23,7 @@ PATIENT = {"suspicionTimeoutMilliseconds": 60_000, "startupGraceSeconds": 600}
 class Agent:
     """The local API of one running agent."""
 
-    def __init__(self, owner: "LocalAgents", endpoint: str) -> None:
+    def __init__(self, owner: LocalAgents, endpoint: str) -> None:
         self._owner, self.endpoint, self.port = owner, endpoint, int(endpoint.rpartition(":")[2])
 
     def start(self, command: Sequence[object], name: str = "", **variables: object) -> Process:

@@ -84,6 +84,6 @@ class Watch:
                         # An error has no version, so the next watch begins with the present state.
                         version = change.object["metadata"].get("resourceVersion", "")
                         self.changes += [change] if change.type not in ("ERROR", "BOOKMARK") else []
-            except (OSError, ValueError, http.client.HTTPException):
+            except OSError, ValueError, http.client.HTTPException:
                 # The API server is stopped, or does not know this kind yet.
                 self._closed.wait(1)

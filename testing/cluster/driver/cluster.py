@@ -75,7 +75,7 @@ class Cluster:
         """That of the cluster that is up, or else the default."""
         return found.node_count if (found := record.read()) else 3
 
-    def start(self, nodes: int = 0) -> "Cluster":
+    def start(self, nodes: int = 0) -> Cluster:
         """Starts or repairs the cluster, builds the plugin, and loads the images of this checkout and BusyBox.
 
         With `nodes`, a cluster of another size is taken down first.

@@ -20,7 +20,7 @@ class Job(AbstractContextManager[Any]):
     """One thread at a time uses it. Closing it saves its timeline and objects in the folder, and deletes it."""
 
     # The jobs whose timelines a failed test prints.
-    running: ClassVar[list["Job"]] = []
+    running: ClassVar[list[Job]] = []
 
     def __init__(
         self, cluster: Cluster, name: str, folder: Path | None = None, fusebox: bool = True, unattended: bool = False

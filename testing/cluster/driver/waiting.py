@@ -2,14 +2,12 @@
 
 import time
 from collections.abc import Callable
-from typing import TypeVar
 
-T = TypeVar("T")
 # The deadline ends a hang, and is no bound on speed.
 WAIT_SECONDS = 300
 
 
-def wait(condition: Callable[[], T | None], seconds: float, poll_seconds: float = 0.25) -> T | None:
+def wait[T](condition: Callable[[], T | None], seconds: float, poll_seconds: float = 0.25) -> T | None:
     """Returns the condition's first true result, or None if there is none in time."""
     deadline = time.monotonic() + seconds
     while not (result := condition()) and time.monotonic() < deadline:
@@ -17,7 +15,9 @@ def wait(condition: Callable[[], T | None], seconds: float, poll_seconds: float 
     return result or None
 
 
-def until(what: str, condition: Callable[[], T | None], seconds: float = WAIT_SECONDS, poll_seconds: float = 0.25) -> T:
+def until[T](
+    what: str, condition: Callable[[], T | None], seconds: float = WAIT_SECONDS, poll_seconds: float = 0.25
+) -> T:
     """Like `wait`, but raises TimeoutError."""
     if result := wait(condition, seconds, poll_seconds):
         return result

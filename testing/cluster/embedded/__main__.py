@@ -1,7 +1,5 @@
 """`./fusebox cluster ...`: reads the command line, runs one command, prints its result."""
 
-from __future__ import annotations
-
 import argparse
 import sys
 from collections.abc import Callable

@@ -16,7 +16,7 @@ from . import archive, clients, golang, progress
 from .failure import Failure
 from .layout import CACHE
 
-KUBERNETES = "1.37.2"
+KUBERNETES = "1.37.3"
 PAUSE_IMAGE = "fusebox.local/pause:1"
 
 _SOURCES = Path(__file__).resolve().parent.parent / "build"

@@ -20,7 +20,7 @@ class Cluster:
 def read() -> Cluster | None:
     try:
         return Cluster(**json.loads(RECORD.read_text()))
-    except (OSError, ValueError, TypeError):
+    except OSError, ValueError, TypeError:
         return None
 
 

@@ -56,7 +56,7 @@ def serve() -> None:
             time.sleep(0.5)
 
 
-def _start(program: Path, arguments: list[str], cleanup: ExitStack) -> "subprocess.Popen[bytes]":
+def _start(program: Path, arguments: list[str], cleanup: ExitStack) -> subprocess.Popen[bytes]:
     with open(STATE / f"{program.name}.log", "ab") as log:
         process = subprocess.Popen([*DIES_WITH_US, program, *arguments], stdout=log, stderr=log)
     cleanup.callback(process.wait)

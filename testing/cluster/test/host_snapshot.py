@@ -23,7 +23,7 @@ class Snapshot:
     folders: frozenset[str]
 
     @staticmethod
-    def take() -> "Snapshot":
+    def take() -> Snapshot:
         return Snapshot(
             links=frozenset(path.name for path in Path("/sys/class/net").iterdir()),
             routes=frozenset(_lines("ip", "route", "show", "table", "all")),
@@ -45,7 +45,7 @@ class Snapshot:
             ),
         )
 
-    def added_since(self, before: "Snapshot") -> dict[str, object]:
+    def added_since(self, before: Snapshot) -> dict[str, object]:
         """What is here now and was not before, by kind; empty when nothing is."""
         added: dict[str, object] = {}
         for field in fields(self):

@@ -28,7 +28,7 @@ class OpenConnection:
         )
         assert self._read() == "open"
 
-    def __enter__(self) -> "OpenConnection":
+    def __enter__(self) -> OpenConnection:
         return self
 
     def __exit__(self, *_: object) -> None:

@@ -1,7 +1,5 @@
 """Agents as real processes on the loopback interface, for what measures them."""
 
-from __future__ import annotations
-
 import os
 import pathlib
 import shutil

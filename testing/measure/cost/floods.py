@@ -4,8 +4,6 @@ python3 floods.py NAME PORT sends until it is stopped, its parent exits, or ten 
 number of its connections.
 """
 
-from __future__ import annotations
-
 import contextlib
 import os
 import selectors

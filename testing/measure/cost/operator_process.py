@@ -1,7 +1,5 @@
 """A real operator as a process on loopback, without a cluster. Agents attach to it, but it has no groups."""
 
-from __future__ import annotations
-
 import os
 import pathlib
 import subprocess

@@ -7,7 +7,6 @@ from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager, nullcontext, suppress
 from dataclasses import replace
 from pathlib import Path
-from typing import TypeVar
 
 from driver import Job, Json, api, node_marks
 from driver.host import processes_in, send
@@ -27,7 +26,6 @@ from jobset_setups import (
 from step_log import Step, StepLog
 from timetable import Timetable
 
-T = TypeVar("T")
 _JOBSETS = "jobset.x-k8s.io/v1alpha2", "jobsets"
 _OUT_OF_SERVICE = "node.kubernetes.io/out-of-service=nodeshutdown:NoExecute"
 _START_LIMIT_SECONDS = 300
@@ -150,7 +148,7 @@ class Trial:
     def _has_failed(self) -> bool:
         return any(true_condition(change.object, "Failed") for change in self._jobset[-1:])
 
-    def _wait(self, condition: Callable[[], T | None], deadline: float) -> T | None:
+    def _wait[T](self, condition: Callable[[], T | None], deadline: float) -> T | None:
         while not (result := condition()) and time.monotonic() < deadline:
             self._job.logs.follow()
             self._timetable.sleep(0.5)

@@ -5,7 +5,6 @@ import time
 from collections.abc import Callable, Iterator
 from contextlib import closing
 from pathlib import Path
-from typing import TypeVar
 
 from records import Record
 from setups import LIMIT_SECONDS, RANKS, Setup
@@ -13,7 +12,6 @@ from started_job import Job
 from step_log import Step, StepLog
 from timetable import Timetable
 
-T = TypeVar("T")
 # Estimates for the timetable.
 _START_SECONDS, _RESTART_SECONDS = 8, 5
 # Fusebox takes a pause in the first eight seconds of training for part of the start, and restarts nothing.
@@ -86,13 +84,13 @@ class Trial:
     def _at_full_size(self, since: float) -> Step:
         return self._need("all ranks to train", lambda: self._log.goes_on(since, RANKS))
 
-    def _wait(self, condition: Callable[[], T | None], every: float = 0.2) -> T | None:
+    def _wait[T](self, condition: Callable[[], T | None], every: float = 0.2) -> T | None:
         deadline = time.monotonic() + LIMIT_SECONDS
         while not (found := condition()) and time.monotonic() < deadline:
             self._timetable.sleep(every)
         return found
 
-    def _need(self, what: str, condition: Callable[[], T | None], every: float = 0.2) -> T:
+    def _need[T](self, what: str, condition: Callable[[], T | None], every: float = 0.2) -> T:
         found = self._wait(condition, every)
         if not found:
             raise TimeoutError(f"waited {LIMIT_SECONDS} s for {what}")

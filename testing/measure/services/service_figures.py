@@ -102,7 +102,7 @@ def figures(seen: Observed) -> Figures:
         ELSEWHERE: between(seen.fault_at, first(moved)),
         MARKED: len(marks),
         RESTARTED: len(restarted),
-    } | dict(zip(WAY_COLUMNS, map(between, way, way[1:])))
+    } | dict(zip(WAY_COLUMNS, map(between, way[:-1], way[1:], strict=True)))
 
 
 def cell(runs: Sequence[Figures], column: str) -> str:

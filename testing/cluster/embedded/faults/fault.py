@@ -49,6 +49,6 @@ def all_faults() -> list[Fault]:
     for path in FAULTS.glob("*.json"):
         try:
             found.append(Fault(**json.loads(path.read_text())))
-        except (OSError, ValueError, TypeError):
+        except OSError, ValueError, TypeError:
             continue
     return sorted(found, key=lambda fault: fault.at_nanos or 0)

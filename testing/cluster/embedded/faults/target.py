@@ -77,7 +77,7 @@ def _tasks(node: Node) -> Iterator[_Task]:
         try:
             spec = json.loads((folder / "config.json").read_text())
             pid = int((folder / "init.pid").read_text())
-        except (OSError, ValueError):
+        except OSError, ValueError:
             continue  # a container that is just starting or ending
         notes = spec.get("annotations", {})
         if "io.kubernetes.cri.sandbox-name" in notes and Path(f"/proc/{pid}").exists():

@@ -50,14 +50,13 @@ final class CaseProbeRunner {
 
     /** Handles the result of a case probe. Returns true if the input was one; the member must then not get it. */
     boolean consumes(Input input) {
-        boolean mine =
-                switch (input) {
-                    case Input.FreshProbeAnswered a ->
-                        probes.answered(a.subject(), a.reply().nonce(), environment.nowNanos());
-                    case Input.FreshProbeRefused r -> probes.refused(r.subject(), r.nonce(), environment.nowNanos());
-                    case Input.FreshProbeNotSent n -> probes.notSent(n.subject(), n.nonce());
-                    default -> false;
-                };
+        boolean mine = switch (input) {
+            case Input.FreshProbeAnswered a ->
+                probes.answered(a.subject(), a.reply().nonce(), environment.nowNanos());
+            case Input.FreshProbeRefused r -> probes.refused(r.subject(), r.nonce(), environment.nowNanos());
+            case Input.FreshProbeNotSent n -> probes.notSent(n.subject(), n.nonce());
+            default -> false;
+        };
         if (mine) {
             advance();
         }

@@ -163,13 +163,14 @@ public final class PodLifecycle
         peers = Optional.of(links);
         operator = link;
         restarts.start();
-        link.ifPresent(any -> loop.accept(new Input.OperatorReached(false)));
+        link.ifPresent(_ -> loop.accept(new Input.OperatorReached(false)));
         if (asideMark().isSet()) {
             readiness.passAlways();
         }
         // The previous session may have ended between saving a burn and planning its restart.
-        loop.views().forEach(view -> view.cause()
-                .ifPresent(cause -> restarts.burnt(view.groupEpoch(), cause.kind(), nowNanos())));
+        loop.views()
+                .forEach(view ->
+                        view.cause().ifPresent(cause -> restarts.burnt(view.groupEpoch(), cause.kind(), nowNanos())));
         checks.restore(restarts.known());
     }
 

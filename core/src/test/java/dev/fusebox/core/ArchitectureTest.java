@@ -74,9 +74,10 @@ class ArchitectureTest {
             .accessTargetWhere(access("randomness that was not handed in", ArchitectureTest::makesRandomness));
 
     @ArchTest
-    static final ArchRule LOCKS_NOTHING = noClasses().should().accessTargetWhere(access("a monitor", a -> Set.of(
-                    "wait", "notify", "notifyAll")
-            .contains(a.getName())));
+    static final ArchRule LOCKS_NOTHING = noClasses()
+            .should()
+            .accessTargetWhere(access(
+                    "a monitor", a -> Set.of("wait", "notify", "notifyAll").contains(a.getName())));
 
     @ArchTest
     static final ArchRule KEEPS_NO_STATIC_STATE =

@@ -44,8 +44,9 @@ record ConditionMetrics(
     private void conditions(GaugeWithCallback.Callback gauge) {
         Map<String, Map<String, Integer>> byGroup = new HashMap<>();
         states.get().forEach(group -> byGroup.put(group.key(), new HashMap<>(StatusComposer.conditions(group))));
-        invalid().forEach((key, stalled) -> byGroup.computeIfAbsent(key, unused -> new HashMap<>())
-                .put(stalled.getType(), 1));
+        invalid()
+                .forEach((key, stalled) ->
+                        byGroup.computeIfAbsent(key, _ -> new HashMap<>()).put(stalled.getType(), 1));
         byGroup.forEach((key, conditions) ->
                 conditions.forEach((type, value) -> gauge.call(value, namespace(key), name(key), type)));
     }
@@ -72,9 +73,10 @@ record ConditionMetrics(
     private Map<String, Condition> invalid() {
         Map<String, Condition> found = new HashMap<>();
         if (hasTerm.getAsBoolean()) {
-            cached.get().forEach(group -> Optional.ofNullable(group.getStatus())
-                    .flatMap(InvalidSpec::stalled)
-                    .ifPresent(stalled -> found.put(GroupSync.key(group), stalled)));
+            cached.get()
+                    .forEach(group -> Optional.ofNullable(group.getStatus())
+                            .flatMap(InvalidSpec::stalled)
+                            .ifPresent(stalled -> found.put(GroupSync.key(group), stalled)));
         }
         return found;
     }

@@ -192,9 +192,9 @@ class ArchitectureTest {
             .and()
             .doNotHaveModifier(JavaModifier.SYNTHETIC)
             .should()
-            .accessFieldWhere(
-                    DescribedPredicate.describe("it is a constant of GroupType", access -> access.getTargetOwner()
-                            .isEquivalentTo(GroupType.class)));
+            .accessFieldWhere(DescribedPredicate.describe(
+                    "it is a constant of GroupType",
+                    access -> access.getTargetOwner().isEquivalentTo(GroupType.class)));
 
     /** Beside GroupType, only the rule that a sign stands for may read it. */
     @ArchTest
@@ -203,7 +203,8 @@ class ArchitectureTest {
             .doNotBelongToAnyOf(GroupType.class)
             .should()
             .accessTargetWhere(DescribedPredicate.describe(
-                    "it reads a sign of the type for another purpose", access -> !READERS_OF_SIGNS
+                    "it reads a sign of the type for another purpose",
+                    access -> !READERS_OF_SIGNS
                             .getOrDefault(access.getTargetOwner().getSimpleName() + "." + access.getName(), ANY_CLASS)
                             .matcher(access.getOriginOwner().getSimpleName())
                             .matches()));

@@ -43,14 +43,12 @@ public final class ReleasedPhrases {
             return cause;
         }
         String detail = cause.getDetail();
-        Trigger trigger =
-                switch (cause.getVerdict()) {
-                    case APPLICATION_FAILED ->
-                        detail.matches("lifeline closed(; container .*)?") ? Trigger.PROCESS_ENDED : Trigger.UNHEALTHY;
-                    case REPORTED ->
-                        detail.matches("its (pod is gone|node .*)") ? Trigger.POD_REMOVED : Trigger.PROCESS_ENDED;
-                    default -> cause.getKind() == Cause.Kind.SIGNAL ? ofSignal(detail) : Trigger.NONE;
-                };
+        Trigger trigger = switch (cause.getVerdict()) {
+            case APPLICATION_FAILED ->
+                detail.matches("lifeline closed(; container .*)?") ? Trigger.PROCESS_ENDED : Trigger.UNHEALTHY;
+            case REPORTED -> detail.matches("its (pod is gone|node .*)") ? Trigger.POD_REMOVED : Trigger.PROCESS_ENDED;
+            default -> cause.getKind() == Cause.Kind.SIGNAL ? ofSignal(detail) : Trigger.NONE;
+        };
         return cause.toBuilder().setTrigger(trigger).build();
     }
 

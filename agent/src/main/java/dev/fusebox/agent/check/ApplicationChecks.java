@@ -116,7 +116,7 @@ public final class ApplicationChecks {
 
     /** Returns when the check that fails has last passed, or when those that are pending did in an earlier session. */
     public Optional<Instant> lastPass() {
-        return failing().map(r -> r.lastPass).or(() -> earlierPass.filter(any -> pending()));
+        return failing().map(r -> r.lastPass).or(() -> earlierPass.filter(_ -> pending()));
     }
 
     public long succeeded() {
@@ -232,14 +232,13 @@ public final class ApplicationChecks {
         }
 
         String reason() {
-            String what =
-                    switch (check.kind()) {
-                        case ApplicationCheck.HttpGet get -> "GET " + get.path() + " on port " + get.port();
-                        case ApplicationCheck.TcpPort tcp ->
-                            (tcp.expect().isEmpty() ? "connecting to port " : "the answer on port ") + tcp.port();
-                        case ApplicationCheck.GrpcPort grpc -> "gRPC health on port " + grpc.port();
-                        case ApplicationCheck.Progress ignored -> "progress";
-                    };
+            String what = switch (check.kind()) {
+                case ApplicationCheck.HttpGet get -> "GET " + get.path() + " on port " + get.port();
+                case ApplicationCheck.TcpPort tcp ->
+                    (tcp.expect().isEmpty() ? "connecting to port " : "the answer on port ") + tcp.port();
+                case ApplicationCheck.GrpcPort grpc -> "gRPC health on port " + grpc.port();
+                case ApplicationCheck.Progress ignored -> "progress";
+            };
             return what.substring(0, Math.min(200, what.length())) + " missed " + check.failureThreshold() + " times";
         }
     }

@@ -95,7 +95,7 @@ final class ViewJson {
     }
 
     private void writeProgress(ObserverView view) throws IOException {
-        Optional<Hang> hang = view.progress().hang().filter(any -> view.fuse() == FuseState.INTACT);
+        Optional<Hang> hang = view.progress().hang().filter(_ -> view.fuse() == FuseState.INTACT);
         String role = role(view.activity(), hang);
         json.writeStringField("progress", word(view.progress().state()));
         json.writeStringField("role", role);

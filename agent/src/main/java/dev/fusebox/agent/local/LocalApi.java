@@ -172,25 +172,45 @@ public final class LocalApi implements RequestHandler, NoticeListener {
                 rendezvous.await(request.path().get(2), request, responder);
             });
         } else if (request.hasPath("v1", "groups", "*")) {
-            allow("GET", request, responder, () -> group(request, responder)
-                    .ifPresent(view -> responder.json(200, GroupJson.group(view, self))));
+            allow(
+                    "GET",
+                    request,
+                    responder,
+                    () -> group(request, responder)
+                            .ifPresent(view -> responder.json(200, GroupJson.group(view, self))));
         } else if (request.hasPath("v1", "groups", "*", "signal")) {
-            allow("POST", request, responder, () -> group(request, responder)
-                    .ifPresent(view -> signal(view, request, responder)));
+            allow(
+                    "POST",
+                    request,
+                    responder,
+                    () -> group(request, responder).ifPresent(view -> signal(view, request, responder)));
         } else if (request.hasPath("v1", "groups", "*", "failure")) {
-            allow("POST", request, responder, () -> group(request, responder)
-                    .ifPresent(view -> failures.report(
-                            view.groupEpoch().group(),
-                            Json.plainFields(request.body()).orElse(Map.of()),
-                            progress.lastStep(),
-                            responder)));
+            allow(
+                    "POST",
+                    request,
+                    responder,
+                    () -> group(request, responder)
+                            .ifPresent(view -> failures.report(
+                                    view.groupEpoch().group(),
+                                    Json.plainFields(request.body()).orElse(Map.of()),
+                                    progress.lastStep(),
+                                    responder)));
         } else if (request.hasPath("v1", "groups", "*", "first-error")) {
-            allow("GET", request, responder, () -> group(request, responder)
-                    .ifPresent(view -> failures.serve(
-                            view.groupEpoch().group(), view.groupEpoch().epoch(), responder)));
+            allow(
+                    "GET",
+                    request,
+                    responder,
+                    () -> group(request, responder)
+                            .ifPresent(view -> failures.serve(
+                                    view.groupEpoch().group(), view.groupEpoch().epoch(), responder)));
         } else if (request.hasPath("v1", "groups", "*", "blame")) {
-            allow("GET", request, responder, () -> group(request, responder)
-                    .ifPresent(view -> failures.serveBlame(view.groupEpoch().group(), self, responder)));
+            allow(
+                    "GET",
+                    request,
+                    responder,
+                    () -> group(request, responder)
+                            .ifPresent(view ->
+                                    failures.serveBlame(view.groupEpoch().group(), self, responder)));
         } else {
             responder.error(
                     404,

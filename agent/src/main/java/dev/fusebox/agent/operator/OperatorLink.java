@@ -226,15 +226,16 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
                 .build());
         queue.clear();
         for (GroupView view : agent.views()) {
-            view.members().forEach(member -> ReportBuilder.member(
-                            view.groupEpoch(),
-                            member,
-                            agent.cannotConnect(member.member().id()))
-                    .filter(report -> memberReports.admit(view.groupEpoch(), report))
-                    .ifPresent(report -> queue.put(
-                            new ReportQueue.Topic.OfMember(
-                                    view.groupEpoch(), member.member().id()),
-                            ReportBuilder.message(report))));
+            view.members()
+                    .forEach(member -> ReportBuilder.member(
+                                    view.groupEpoch(),
+                                    member,
+                                    agent.cannotConnect(member.member().id()))
+                            .filter(report -> memberReports.admit(view.groupEpoch(), report))
+                            .ifPresent(report -> queue.put(
+                                    new ReportQueue.Topic.OfMember(
+                                            view.groupEpoch(), member.member().id()),
+                                    ReportBuilder.message(report))));
         }
         // A new leader has only the evidence that it gets now. Queued last: on overflow the oldest entries are dropped.
         agent.ownStatements().forEach(own -> queue.put(new ReportQueue.Topic.OfLink(own), ReportBuilder.message(own)));

@@ -112,16 +112,18 @@ final class RosterFields {
             object.number(key, value -> numbers.put(key, value));
         }
         object.field("detector", j -> detector[0] = choice(j, "detector", DETECTORS))
-                .field("hang", j -> new StrictJsonObject(j, "hang")
-                        .number("reportAfterSeconds", value -> numbers.put("reportAfterSeconds", value))
-                        .number("burnAfterSeconds", value -> numbers.put("burnAfterSeconds", value))
-                        .number(
-                                "burnWhenAllWaitAfterSeconds",
-                                value -> numbers.put("burnWhenAllWaitAfterSeconds", value))
-                        .number(
-                                "burnWhenLifelessAfterSeconds",
-                                value -> numbers.put("burnWhenLifelessAfterSeconds", value))
-                        .read())
+                .field(
+                        "hang",
+                        j -> new StrictJsonObject(j, "hang")
+                                .number("reportAfterSeconds", value -> numbers.put("reportAfterSeconds", value))
+                                .number("burnAfterSeconds", value -> numbers.put("burnAfterSeconds", value))
+                                .number(
+                                        "burnWhenAllWaitAfterSeconds",
+                                        value -> numbers.put("burnWhenAllWaitAfterSeconds", value))
+                                .number(
+                                        "burnWhenLifelessAfterSeconds",
+                                        value -> numbers.put("burnWhenLifelessAfterSeconds", value))
+                                .read())
                 .field(
                         "onLinkFailure",
                         j -> burnOnLinkFailure[0] = choice(j, "onLinkFailure", Map.of("Tolerate", false, "Burn", true)))

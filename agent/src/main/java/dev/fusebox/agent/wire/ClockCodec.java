@@ -23,8 +23,9 @@ final class ClockCodec {
     private ClockCodec() {}
 
     static void encode(ClockReading clock, ProgressReport.Builder wire) {
-        clock.work().ifPresent(work -> wire.setSinceFirstProgressMilliseconds(work.sinceFirstMillis())
-                .setIdleMilliseconds(work.idleMillis()));
+        clock.work()
+                .ifPresent(work -> wire.setSinceFirstProgressMilliseconds(work.sinceFirstMillis())
+                        .setIdleMilliseconds(work.idleMillis()));
         wire.setRanksWatched(clock.ranksWatched())
                 .setRanksRead(clock.ranksRead())
                 .setHindrance(ProgressReport.Hindrance.valueOf(

@@ -38,15 +38,14 @@ public final class EvidenceCodec {
     }
 
     static Evidence decode(dev.fusebox.proto.v1.Evidence wire) {
-        Statement statement =
-                switch (wire.getStatementCase()) {
-                    case VOTE -> vote(wire.getVote());
-                    case VOUCH -> new Vouch();
-                    case WITHDRAWAL -> new Withdrawal();
-                    case LOSS_VOTE -> new LossVote();
-                    case LOSS_WITHDRAWAL -> new LossWithdrawal();
-                    case STATEMENT_NOT_SET -> throw FieldValidator.unknown("statement");
-                };
+        Statement statement = switch (wire.getStatementCase()) {
+            case VOTE -> vote(wire.getVote());
+            case VOUCH -> new Vouch();
+            case WITHDRAWAL -> new Withdrawal();
+            case LOSS_VOTE -> new LossVote();
+            case LOSS_WITHDRAWAL -> new LossWithdrawal();
+            case STATEMENT_NOT_SET -> throw FieldValidator.unknown("statement");
+        };
         return new Evidence(
                 GroupCodec.decode(wire.getGroupEpoch()),
                 FieldValidator.member(wire.getObserver()),

@@ -39,9 +39,10 @@ public final class GroupCodec {
 
     public static dev.fusebox.proto.v1.Cause encode(BurnCause cause) {
         dev.fusebox.proto.v1.Cause.Builder wire = dev.fusebox.proto.v1.Cause.newBuilder();
-        cause.lifeless().ifPresent(lifeless -> wire.setLifelessPlace(lifeless.place())
-                .setLifelessLimitSeconds(lifeless.limitSeconds())
-                .setLearntLifelessSeconds(lifeless.learntSeconds()));
+        cause.lifeless()
+                .ifPresent(lifeless -> wire.setLifelessPlace(lifeless.place())
+                        .setLifelessLimitSeconds(lifeless.limitSeconds())
+                        .setLearntLifelessSeconds(lifeless.learntSeconds()));
         return wire.setKind(encode(cause.kind()))
                 .setVerdict(cause.verdict()
                         .map(GroupCodec::encode)

@@ -40,12 +40,14 @@ public final class HangCodec {
         ClockCodec.encode(progress.clock(), wire);
         progress.step().ifPresent(wire::setStep);
         progress.straggler().ifPresent(member -> wire.setStraggler(member.value()));
-        progress.hang().ifPresent(hang -> wire.setHangMilliseconds(hang.millis())
-                .addAllHungMembers(hang.members().stream().map(MemberId::value).toList())
-                .addAllHungProcesses(
-                        hang.processes().stream().map(RankCodec::encode).toList())
-                .setBecause(PrintableText.of(hang.because()))
-                .setDiagnosis(encode(hang.diagnosis())));
+        progress.hang()
+                .ifPresent(hang -> wire.setHangMilliseconds(hang.millis())
+                        .addAllHungMembers(
+                                hang.members().stream().map(MemberId::value).toList())
+                        .addAllHungProcesses(
+                                hang.processes().stream().map(RankCodec::encode).toList())
+                        .setBecause(PrintableText.of(hang.because()))
+                        .setDiagnosis(encode(hang.diagnosis())));
         return wire.build();
     }
 

@@ -189,15 +189,14 @@ public final class OperatorCodec {
     }
 
     private static FactsReported facts(ReportedFact wire) {
-        Fact fact =
-                switch (wire.getKind()) {
-                    case POD_LEFT -> wire.getEndsEpoch() ? Fact.POD_DEPARTED : Fact.POD_LEFT;
-                    case POD_GONE -> Fact.POD_GONE;
-                    case POD_FAILED -> Fact.POD_FAILED;
-                    case CONTAINER_RESTARTED -> Fact.CONTAINER_RESTARTED;
-                    case NODE_GONE -> Fact.NODE_GONE;
-                    case KIND_UNSPECIFIED, UNRECOGNIZED -> throw FieldValidator.unknown("fact");
-                };
+        Fact fact = switch (wire.getKind()) {
+            case POD_LEFT -> wire.getEndsEpoch() ? Fact.POD_DEPARTED : Fact.POD_LEFT;
+            case POD_GONE -> Fact.POD_GONE;
+            case POD_FAILED -> Fact.POD_FAILED;
+            case CONTAINER_RESTARTED -> Fact.CONTAINER_RESTARTED;
+            case NODE_GONE -> Fact.NODE_GONE;
+            case KIND_UNSPECIFIED, UNRECOGNIZED -> throw FieldValidator.unknown("fact");
+        };
         GroupEpoch groupEpoch = GroupCodec.decode(wire.getGroupEpoch());
         String detail = FieldValidator.text("detail", wire.getDetail(), FieldValidator.MAX_TEXT_LENGTH);
         FieldValidator.inRange("other members", wire.getOtherMembersCount(), 0, Roster.MAX_MEMBERS);

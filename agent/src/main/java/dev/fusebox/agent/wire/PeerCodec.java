@@ -186,16 +186,15 @@ public final class PeerCodec {
     }
 
     private static Reliable reliable(dev.fusebox.proto.v1.Reliable wire) {
-        Payload payload =
-                switch (wire.getPayloadCase()) {
-                    case BURN ->
-                        new Burn(
-                                GroupCodec.decode(wire.getBurn().getGroupEpoch()),
-                                GroupCodec.decode(wire.getBurn().getCause()));
-                    case LEAVE -> leave(wire.getLeave());
-                    case EVIDENCE -> EvidenceCodec.decode(wire.getEvidence());
-                    case PAYLOAD_NOT_SET -> throw FieldValidator.unknown("payload");
-                };
+        Payload payload = switch (wire.getPayloadCase()) {
+            case BURN ->
+                new Burn(
+                        GroupCodec.decode(wire.getBurn().getGroupEpoch()),
+                        GroupCodec.decode(wire.getBurn().getCause()));
+            case LEAVE -> leave(wire.getLeave());
+            case EVIDENCE -> EvidenceCodec.decode(wire.getEvidence());
+            case PAYLOAD_NOT_SET -> throw FieldValidator.unknown("payload");
+        };
         return new Reliable(
                 FieldValidator.positive("sequence", wire.getSequence()),
                 FieldValidator.counter("floor", wire.getFloor()),

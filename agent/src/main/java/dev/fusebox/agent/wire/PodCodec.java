@@ -85,28 +85,27 @@ public final class PodCodec {
     }
 
     private static ApplicationCheck decode(dev.fusebox.proto.v1.ApplicationCheck wire) {
-        ApplicationCheck.Kind kind =
-                switch (wire.getKindCase()) {
-                    case HTTP_GET ->
-                        new ApplicationCheck.HttpGet(
-                                wire.getHttpGet().getPath(), wire.getHttpGet().getPort());
-                    case TCP_PORT ->
-                        new ApplicationCheck.TcpPort(
-                                wire.getTcpPort(),
-                                wire.getTcpSend().toString(StandardCharsets.ISO_8859_1),
-                                wire.getTcpExpectList().stream()
-                                        .map(bytes -> bytes.toString(StandardCharsets.ISO_8859_1))
-                                        .toList());
-                    case GRPC_PORT -> new ApplicationCheck.GrpcPort(wire.getGrpcPort());
-                    case PROGRESS -> {
-                        if (!wire.getProgress()) {
-                            throw FieldValidator.unknown("application check");
-                        }
-                        yield new ApplicationCheck.Progress();
-                    }
-                    // A newer kind of check arrives as not set. Refusing it is better than silently skipping the check.
-                    case KIND_NOT_SET -> throw FieldValidator.unknown("application check");
-                };
+        ApplicationCheck.Kind kind = switch (wire.getKindCase()) {
+            case HTTP_GET ->
+                new ApplicationCheck.HttpGet(
+                        wire.getHttpGet().getPath(), wire.getHttpGet().getPort());
+            case TCP_PORT ->
+                new ApplicationCheck.TcpPort(
+                        wire.getTcpPort(),
+                        wire.getTcpSend().toString(StandardCharsets.ISO_8859_1),
+                        wire.getTcpExpectList().stream()
+                                .map(bytes -> bytes.toString(StandardCharsets.ISO_8859_1))
+                                .toList());
+            case GRPC_PORT -> new ApplicationCheck.GrpcPort(wire.getGrpcPort());
+            case PROGRESS -> {
+                if (!wire.getProgress()) {
+                    throw FieldValidator.unknown("application check");
+                }
+                yield new ApplicationCheck.Progress();
+            }
+            // A newer kind of check arrives as not set. Refusing it is better than silently skipping the check.
+            case KIND_NOT_SET -> throw FieldValidator.unknown("application check");
+        };
         return new ApplicationCheck(
                 kind, wire.getPeriodMilliseconds(), wire.getTimeoutMilliseconds(), wire.getFailureThreshold());
     }

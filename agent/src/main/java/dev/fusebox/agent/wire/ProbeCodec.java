@@ -112,13 +112,12 @@ public final class ProbeCodec {
     }
 
     static Message decode(dev.fusebox.proto.v1.HelpResult wire) {
-        HelpResult.Outcome outcome =
-                switch (wire.getOutcome()) {
-                    case ANSWERED -> HelpResult.Outcome.ANSWERED;
-                    case REFUSED -> HelpResult.Outcome.REFUSED;
-                    case CANNOT_TELL -> HelpResult.Outcome.CANNOT_TELL;
-                    case OUTCOME_UNSPECIFIED, UNRECOGNIZED -> throw FieldValidator.unknown("outcome");
-                };
+        HelpResult.Outcome outcome = switch (wire.getOutcome()) {
+            case ANSWERED -> HelpResult.Outcome.ANSWERED;
+            case REFUSED -> HelpResult.Outcome.REFUSED;
+            case CANNOT_TELL -> HelpResult.Outcome.CANNOT_TELL;
+            case OUTCOME_UNSPECIFIED, UNRECOGNIZED -> throw FieldValidator.unknown("outcome");
+        };
         boolean answered = outcome == HelpResult.Outcome.ANSWERED;
         if (answered != wire.hasReply()) {
             throw new FieldValidator.RefusedException("a reply belongs to ANSWERED, and to nothing else");

@@ -37,14 +37,13 @@ public final class RosterCodec {
         FieldValidator.count("members", wire.getMembersCount(), Roster.MAX_MEMBERS);
         List<RosterMember> members =
                 wire.getMembersList().stream().map(RosterCodec::decode).toList();
-        Fate fate =
-                switch (wire.getFate()) {
-                    case NONE -> Fate.NONE;
-                    // PodCodec handles what a fate does to the pod. An unknown fate from a newer operator still
-                    // notifies: refusing it would leave this member out, and the epoch could not form.
-                    case NOTIFY, RESTART_CONTAINERS, RESTART_PODS, UNRECOGNIZED -> Fate.NOTIFY;
-                    case FATE_UNSPECIFIED -> throw FieldValidator.unknown("fate");
-                };
+        Fate fate = switch (wire.getFate()) {
+            case NONE -> Fate.NONE;
+            // PodCodec handles what a fate does to the pod. An unknown fate from a newer operator still
+            // notifies: refusing it would leave this member out, and the epoch could not form.
+            case NOTIFY, RESTART_CONTAINERS, RESTART_PODS, UNRECOGNIZED -> Fate.NOTIFY;
+            case FATE_UNSPECIFIED -> throw FieldValidator.unknown("fate");
+        };
         return new Roster(
                 GroupCodec.decode(wire.getGroupEpoch()),
                 FieldValidator.positive("revision", wire.getRevision()),
@@ -111,16 +110,15 @@ public final class RosterCodec {
     }
 
     private static DetectionSettings decode(dev.fusebox.proto.v1.Detection wire) {
-        DetectorKind detector =
-                switch (wire.getDetector()) {
-                    case DETECTOR_UNSPECIFIED, PHI_ACCRUAL -> DetectorKind.PHI_ACCRUAL;
-                    case PING -> DetectorKind.PING;
-                    case HEARTBEAT_DEADLINE -> DetectorKind.HEARTBEAT_DEADLINE;
-                    case CHEN_ESTIMATE -> DetectorKind.CHEN_ESTIMATE;
-                    case HEARTBEAT_PATH -> DetectorKind.HEARTBEAT_PATH;
-                    case GOSSIP_COUNTER -> DetectorKind.GOSSIP_COUNTER;
-                    case UNRECOGNIZED -> throw FieldValidator.unknown("detector");
-                };
+        DetectorKind detector = switch (wire.getDetector()) {
+            case DETECTOR_UNSPECIFIED, PHI_ACCRUAL -> DetectorKind.PHI_ACCRUAL;
+            case PING -> DetectorKind.PING;
+            case HEARTBEAT_DEADLINE -> DetectorKind.HEARTBEAT_DEADLINE;
+            case CHEN_ESTIMATE -> DetectorKind.CHEN_ESTIMATE;
+            case HEARTBEAT_PATH -> DetectorKind.HEARTBEAT_PATH;
+            case GOSSIP_COUNTER -> DetectorKind.GOSSIP_COUNTER;
+            case UNRECOGNIZED -> throw FieldValidator.unknown("detector");
+        };
         DetectionSettings defaults = DetectionSettings.DEFAULTS;
         int suspicionTimeout = or(wire.getSuspicionTimeoutMilliseconds(), defaults.suspicionTimeoutMilliseconds());
         return new DetectionSettings(

@@ -37,8 +37,10 @@ class LogVolumeTest {
         IntStream.rangeClosed(0, size).forEach(i -> {
             Station station = loops.station("m" + i);
             station.listeners.add(new TransitionLog(
-                    station.loop::rosters, station.loop::cannotConnect, later, (level, line) -> linesOf(i)
-                            .add(line)));
+                    station.loop::rosters,
+                    station.loop::cannotConnect,
+                    later,
+                    (level, line) -> linesOf(i).add(line)));
             station.begin();
         });
     }

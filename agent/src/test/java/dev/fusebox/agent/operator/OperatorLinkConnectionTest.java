@@ -49,8 +49,9 @@ class OperatorLinkConnectionTest extends OperatorLinkFixture {
 
         assertThat(lines)
                 .filteredOn(line -> line.startsWith("the operator refuses this agent"))
-                .satisfiesExactly(line -> assertThat(line).contains("(overloaded)"), line -> assertThat(line)
-                        .contains("(quarantined)"));
+                .satisfiesExactly(
+                        line -> assertThat(line).contains("(overloaded)"),
+                        line -> assertThat(line).contains("(quarantined)"));
         assertThat(lines).doesNotContain("attached to the operator");
     }
 

@@ -44,9 +44,10 @@ class OperatorLinkRostersTest extends OperatorLinkFixture {
         operator.awaitAttached()
                 .onNext(OperatorMessage.newBuilder().setRoster(roster).build());
 
-        assertThat(nextInput()).isInstanceOfSatisfying(Input.RosterReceived.class, received -> assertThat(
-                        received.roster().size())
-                .isEqualTo(1_000));
+        assertThat(nextInput())
+                .isInstanceOfSatisfying(
+                        Input.RosterReceived.class,
+                        received -> assertThat(received.roster().size()).isEqualTo(1_000));
     }
 
     @Test
@@ -66,9 +67,11 @@ class OperatorLinkRostersTest extends OperatorLinkFixture {
                     .build());
         }
 
-        assertThat(nextInput()).isInstanceOfSatisfying(Input.RosterReceived.class, received -> assertThat(
-                        received.roster().groupEpoch().group())
-                .isEqualTo("team/g7"));
+        assertThat(nextInput())
+                .isInstanceOfSatisfying(
+                        Input.RosterReceived.class,
+                        received -> assertThat(received.roster().groupEpoch().group())
+                                .isEqualTo("team/g7"));
     }
 
     @ParameterizedTest(name = "then epoch {0}, revision {1}, size {2}")

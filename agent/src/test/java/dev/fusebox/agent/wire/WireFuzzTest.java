@@ -83,11 +83,13 @@ class WireFuzzTest {
                 Fate.NOTIFY,
                 true);
         return Stream.concat(
-                        PodCodecTest.rules().map(PodCodec::encode).map(rules -> OperatorMessage.newBuilder()
-                                .setRoster(RosterCodec.encode(roster).toBuilder()
-                                        .setFate(rules.getFate())
-                                        .setRestartRule(rules.getRestartRule())
-                                        .setApplication(rules.getApplication()))),
+                        PodCodecTest.rules()
+                                .map(PodCodec::encode)
+                                .map(rules -> OperatorMessage.newBuilder()
+                                        .setRoster(RosterCodec.encode(roster).toBuilder()
+                                                .setFate(rules.getFate())
+                                                .setRestartRule(rules.getRestartRule())
+                                                .setApplication(rules.getApplication()))),
                         Stream.of(
                                 OperatorMessage.newBuilder().setRestart(PodCodecTest.order()),
                                 OperatorMessage.newBuilder()

@@ -70,47 +70,58 @@ class CrdCompatibilityTest {
                 broken(
                         ".spec.minMembers is gone",
                         r -> field(r, "spec").getProperties().remove("minMembers")),
-                broken(".status.suspects[].votes is gone", r -> field(r, "status", "suspects", "[]")
-                        .getProperties()
-                        .remove("votes")),
-                broken(".spec.minMembers: type was integer, is string", r -> field(r, "spec", "minMembers")
-                        .setType("string")),
+                broken(
+                        ".status.suspects[].votes is gone",
+                        r -> field(r, "status", "suspects", "[]")
+                                .getProperties()
+                                .remove("votes")),
+                broken(
+                        ".spec.minMembers: type was integer, is string",
+                        r -> field(r, "spec", "minMembers").setType("string")),
                 broken(".spec.fate is newly required", r -> field(r, "spec").setRequired(List.of("selector", "fate"))),
-                broken(".spec.minMembers: minimum was 2.0, is 3.0", r -> field(r, "spec", "minMembers")
-                        .setMinimum(3.0)),
-                broken(".spec.minMembers: maximum was 1000.0, is 999.0", r -> field(r, "spec", "minMembers")
-                        .setMaximum(999.0)),
-                broken(".status.suspects: maxItems was 32, is 31", r -> field(r, "status", "suspects")
-                        .setMaxItems(31L)),
+                broken(
+                        ".spec.minMembers: minimum was 2.0, is 3.0",
+                        r -> field(r, "spec", "minMembers").setMinimum(3.0)),
+                broken(
+                        ".spec.minMembers: maximum was 1000.0, is 999.0",
+                        r -> field(r, "spec", "minMembers").setMaximum(999.0)),
+                broken(
+                        ".status.suspects: maxItems was 32, is 31",
+                        r -> field(r, "status", "suspects").setMaxItems(31L)),
                 broken(
                         ".status.suspects[].podName: maxLength was 253, is 63",
                         r -> field(r, "status", "suspects", "[]", "podName").setMaxLength(63L)),
                 broken(
                         ".spec.selector.matchLabels: maxProperties was 16, is 8",
                         r -> field(r, "spec", "selector", "matchLabels").setMaxProperties(8L)),
-                broken(".spec.selector.matchLabels{}: maxLength was 63, is 10", r -> field(
-                                r, "spec", "selector", "matchLabels")
-                        .getAdditionalProperties()
-                        .getSchema()
-                        .setMaxLength(10L)),
+                broken(
+                        ".spec.selector.matchLabels{}: maxLength was 63, is 10",
+                        r -> field(r, "spec", "selector", "matchLabels")
+                                .getAdditionalProperties()
+                                .getSchema()
+                                .setMaxLength(10L)),
                 broken(
                         ".spec.fate: enum lacks Notify",
                         r -> field(r, "spec", "fate").getEnum().remove(new TextNode("Notify"))),
                 broken(
                         ".status.suspects[].podName: pattern was null, is ^a",
                         r -> field(r, "status", "suspects", "[]", "podName").setPattern("^a")),
-                broken(".spec.minMembers: default was 2, is 3", r -> field(r, "spec", "minMembers")
-                        .setDefault(new IntNode(3))),
+                broken(
+                        ".spec.minMembers: default was 2, is 3",
+                        r -> field(r, "spec", "minMembers").setDefault(new IntNode(3))),
                 broken(
                         ".spec.detection: default of indirectProbes was 3, is 2",
                         r -> ((ObjectNode) field(r, "spec", "detection").getDefault()).put("indirectProbes", 2)),
-                broken(".status.suspects: listType was map, is atomic", r -> field(r, "status", "suspects")
-                        .setXKubernetesListType("atomic")),
-                broken(".spec: new rule about old fields: self.minMembers > 2", r -> field(r, "spec")
-                        .getXKubernetesValidations()
-                        .add(new ValidationRuleBuilder()
-                                .withRule("self.minMembers > 2")
-                                .build())));
+                broken(
+                        ".status.suspects: listType was map, is atomic",
+                        r -> field(r, "status", "suspects").setXKubernetesListType("atomic")),
+                broken(
+                        ".spec: new rule about old fields: self.minMembers > 2",
+                        r -> field(r, "spec")
+                                .getXKubernetesValidations()
+                                .add(new ValidationRuleBuilder()
+                                        .withRule("self.minMembers > 2")
+                                        .build())));
     }
 
     @ParameterizedTest(name = "{0}")

@@ -254,12 +254,11 @@ public final class Agent {
                     Reason.NOT_UNDERSTOOD,
                     "status " + status + " for " + asked + ": not a Fusebox agent, or one older than this client");
         }
-        Reason reason =
-                switch (status) {
-                    case 404 -> Reason.NO_SUCH_GROUP;
-                    case 504 -> Reason.NOT_WHOLE;
-                    default -> Reason.REFUSED;
-                };
+        Reason reason = switch (status) {
+            case 404 -> Reason.NO_SUCH_GROUP;
+            case 504 -> Reason.NOT_WHOLE;
+            default -> Reason.REFUSED;
+        };
         return new AgentException(reason, said);
     }
 

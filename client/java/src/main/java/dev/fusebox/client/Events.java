@@ -153,12 +153,11 @@ public final class Events implements AutoCloseable {
 
     private void snapshot(Json group, long heardNanos) {
         heard.add(new Event(Event.SNAPSHOT, group, false, heardNanos));
-        String name =
-                switch (group.field("fuse").text()) {
-                    case "Burnt" -> Event.FUSE_BURNT;
-                    case "Intact" -> Event.FUSE_INTACT;
-                    default -> "";
-                };
+        String name = switch (group.field("fuse").text()) {
+            case "Burnt" -> Event.FUSE_BURNT;
+            case "Intact" -> Event.FUSE_INTACT;
+            default -> "";
+        };
         catchUp(new Event(name, group, true, heardNanos));
     }
 

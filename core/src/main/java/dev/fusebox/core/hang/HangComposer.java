@@ -73,12 +73,11 @@ record HangComposer(Roster roster) {
 
     /** Returns the detail of a burn. A new leader recognises a stored hang by its first word. */
     static String burnDetail(Naming.Kind kind, Hang hang, Optional<BurnCause.Lifeless> lifeless) {
-        String reason =
-                switch (kind) {
-                    case NAMED -> "MemberHangs: ";
-                    case ALL_WAIT -> "AllRanksWait: ";
-                    case NAMELESS -> "JobHangs: ";
-                };
+        String reason = switch (kind) {
+            case NAMED -> "MemberHangs: ";
+            case ALL_WAIT -> "AllRanksWait: ";
+            case NAMELESS -> "JobHangs: ";
+        };
         if (lifeless.isEmpty()) {
             return reason + hang.text();
         }

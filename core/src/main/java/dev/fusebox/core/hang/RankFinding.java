@@ -128,7 +128,7 @@ record RankFinding(Kind kind, List<RankProcess> named) {
             Operation operation = process.operation();
             if (operation.isCollective()) {
                 Place place = new Place(operation.group(), operation.groupSize(), operation.sequence());
-                places.computeIfAbsent(place, unused -> new ArrayList<>()).add(process);
+                places.computeIfAbsent(place, _ -> new ArrayList<>()).add(process);
             }
         }
         return places;

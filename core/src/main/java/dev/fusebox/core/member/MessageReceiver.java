@@ -174,8 +174,9 @@ final class MessageReceiver {
             switch (reliable.payload()) {
                 case Burn burn -> groups.onPeerBurn(peer, burn, nowNanos);
                 case Leave leave ->
-                    leave.epochs().forEach(epoch -> groups.find(epoch)
-                            .ifPresent(g -> g.ends().announced(peer.id(), leave.staysWitness())));
+                    leave.epochs()
+                            .forEach(epoch -> groups.find(epoch)
+                                    .ifPresent(g -> g.ends().announced(peer.id(), leave.staysWitness())));
                 case Message.Return back ->
                     back.epochs().forEach(epoch -> leaves(epoch).ifPresent(l -> l.returned(peer.id(), nowNanos)));
                 case Message.LeaveTable table ->

@@ -10,12 +10,11 @@ class DetectorFactoryTest {
     @EveryDetector
     void detectorFactoryCreatesTheKindOfDetectorNamedInTheSettings(DetectorKind kind) {
         Detector detector = DetectorFactory.of(DetectionSettings.DEFAULTS.with(kind, 1_000), 0);
-        Class<?> expected =
-                switch (kind) {
-                    case PHI_ACCRUAL -> PhiAccrual.class;
-                    case CHEN_ESTIMATE -> ChenEstimate.class;
-                    case PING, HEARTBEAT_DEADLINE, HEARTBEAT_PATH, GOSSIP_COUNTER -> FixedTimeout.class;
-                };
+        Class<?> expected = switch (kind) {
+            case PHI_ACCRUAL -> PhiAccrual.class;
+            case CHEN_ESTIMATE -> ChenEstimate.class;
+            case PING, HEARTBEAT_DEADLINE, HEARTBEAT_PATH, GOSSIP_COUNTER -> FixedTimeout.class;
+        };
         assertThat(detector).isExactlyInstanceOf(expected);
     }
 

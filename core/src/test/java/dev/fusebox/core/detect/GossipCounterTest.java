@@ -58,8 +58,9 @@ class GossipCounterTest {
         hears(B, 3, 40);
         assertThat(told()).containsExactly(new Entry(A, 7, 2), new Entry(B, 3, 40));
         for (int i = 0; i < 3; i++) {
-            assertThat(a.round(group, random)).singleElement().satisfies(s -> assertThat(s.to())
-                    .isIn(B, C));
+            assertThat(a.round(group, random))
+                    .singleElement()
+                    .satisfies(s -> assertThat(s.to()).isIn(B, C));
         }
     }
 

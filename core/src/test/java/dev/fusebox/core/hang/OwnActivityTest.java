@@ -69,7 +69,7 @@ class OwnActivityTest {
     }
 
     private Socket socket(int id) {
-        return sockets.computeIfAbsent(id, unused -> new Socket());
+        return sockets.computeIfAbsent(id, _ -> new Socket());
     }
 
     private Activity after(int seconds, Runnable eachSecond) {

@@ -143,8 +143,9 @@ class CutOffTest {
         lone.talking.remove(peer(3));
         lone.give(new Input.StreamClosed(peer(3)));
         lone.run(150);
-        assertThat(statements(lone)).singleElement().satisfies(e -> assertThat(e.statement())
-                .isInstanceOf(Evidence.Vote.class));
+        assertThat(statements(lone))
+                .singleElement()
+                .satisfies(e -> assertThat(e.statement()).isInstanceOf(Evidence.Vote.class));
         lone.log.clear();
         return lone;
     }
@@ -164,8 +165,9 @@ class CutOffTest {
     void failureVoteIsWithdrawnWhenTheOperatorReportsThatTheSubjectLeft() {
         LoneMember lone = votingAgainst3();
         lone.give(new Input.FactReported(EPOCH, peer(3), Input.FactReported.Fact.POD_LEFT, "deleted"));
-        assertThat(statements(lone)).singleElement().satisfies(e -> assertThat(e.statement())
-                .isInstanceOf(Evidence.Withdrawal.class));
+        assertThat(statements(lone))
+                .singleElement()
+                .satisfies(e -> assertThat(e.statement()).isInstanceOf(Evidence.Withdrawal.class));
     }
 
     @Test

@@ -157,14 +157,13 @@ record FuzzedMessages(
     }
 
     private Evidence evidence() {
-        Evidence.Statement statement =
-                switch (data.consumeInt(0, 4)) {
-                    case 0 -> new Evidence.Vote(data.consumeInt(0, 300_000), data.consumeLong());
-                    case 1 -> new Evidence.Vouch();
-                    case 2 -> new Evidence.Withdrawal();
-                    case 3 -> new Evidence.LossVote();
-                    default -> new Evidence.LossWithdrawal();
-                };
+        Evidence.Statement statement = switch (data.consumeInt(0, 4)) {
+            case 0 -> new Evidence.Vote(data.consumeInt(0, 300_000), data.consumeLong());
+            case 1 -> new Evidence.Vouch();
+            case 2 -> new Evidence.Withdrawal();
+            case 3 -> new Evidence.LossVote();
+            default -> new Evidence.LossWithdrawal();
+        };
         return new Evidence(epoch(), member(), member(), counter(), counter(), statement, data.consumeBoolean());
     }
 

@@ -42,9 +42,13 @@ class ObserverViewTest {
         group.lose((from, to) -> (from.equals(m(0)) && to.equals(m(3))) || (from.equals(m(3)) && to.equals(m(0))));
         group.run(2_000);
 
-        assertThat(view(group).subjects()).hasSize(5).allSatisfy(subject -> assertThat(
-                        subject.contact().link())
-                .isEqualTo(subject.view().member().id().equals(m(3)) ? Contact.Link.INDIRECT : Contact.Link.DIRECT));
+        assertThat(view(group).subjects())
+                .hasSize(5)
+                .allSatisfy(subject -> assertThat(subject.contact().link())
+                        .isEqualTo(
+                                subject.view().member().id().equals(m(3))
+                                        ? Contact.Link.INDIRECT
+                                        : Contact.Link.DIRECT));
     }
 
     @Test

@@ -235,8 +235,9 @@ class PeersTest {
         assertThat(group.fuse(0)).isEqualTo(FuseState.INTACT);
         group.give(0, new Input.Signalled(VirtualGroup.GROUP, Trigger.REQUESTED, "second"));
         group.run(300);
-        assertThat(group.burns(1)).last().satisfies(b -> assertThat(b.cause().detail())
-                .isEqualTo("second"));
+        assertThat(group.burns(1))
+                .last()
+                .satisfies(b -> assertThat(b.cause().detail()).isEqualTo("second"));
         assertThat(group.node(0).member.settled()).isTrue();
         assertThat(group.node(1).member.settled()).isTrue();
     }

@@ -75,8 +75,9 @@ class RestartTest {
     @Test
     void restartedAgentMarksRestoredEpochsAsPersistedInItsEpochLists() {
         LoneMember lone = restarted(kept(FuseState.INTACT));
-        assertThat(lone.sent(EpochList.class)).isNotEmpty().allMatch(l -> l.entries().stream()
-                .allMatch(AdvertisedEpoch::kept));
+        assertThat(lone.sent(EpochList.class))
+                .isNotEmpty()
+                .allMatch(l -> l.entries().stream().allMatch(AdvertisedEpoch::kept));
     }
 
     @Test

@@ -17,8 +17,9 @@ class RestartingTest {
         lone.give(new Input.Signalled("g", Trigger.REQUESTED, "over"));
         lone.log.clear();
         lone.give(new Input.Restarting("in place"));
-        assertThat(lone.sent(Leave.class)).hasSize(3).allMatch(leave -> leave.epochs()
-                .equals(List.of(EPOCH)));
+        assertThat(lone.sent(Leave.class))
+                .hasSize(3)
+                .allMatch(leave -> leave.epochs().equals(List.of(EPOCH)));
     }
 
     @Test

@@ -110,7 +110,8 @@ class RingSeedTest {
         group.kill(7);
         group.run(3_000);
 
-        IntStream.range(0, MEMBERS).filter(i -> i != 7).forEach(i -> assertThat(group.burns(i))
-                .hasSize(1));
+        IntStream.range(0, MEMBERS)
+                .filter(i -> i != 7)
+                .forEach(i -> assertThat(group.burns(i)).hasSize(1));
     }
 }

@@ -35,10 +35,11 @@ class SlowHeartbeatTest {
     }
 
     static Stream<Arguments> settings() {
-        return Stream.of(DetectorKind.values()).flatMap(detector -> IntStream.of(1_000, 2_000, 3_000, 10_000)
-                .boxed()
-                .flatMap(interval -> IntStream.of(interval, 4 * interval)
-                        .mapToObj(suspicion -> Arguments.of(detector, interval, suspicion))));
+        return Stream.of(DetectorKind.values())
+                .flatMap(detector -> IntStream.of(1_000, 2_000, 3_000, 10_000)
+                        .boxed()
+                        .flatMap(interval -> IntStream.of(interval, 4 * interval)
+                                .mapToObj(suspicion -> Arguments.of(detector, interval, suspicion))));
     }
 
     @Test

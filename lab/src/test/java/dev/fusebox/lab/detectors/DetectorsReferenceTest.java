@@ -26,11 +26,13 @@ class DetectorsReferenceTest {
     @TestFactory
     Stream<DynamicTest> detectorsPageDocumentsEveryParameterWithTheDefaultAndRangeOfTheCode() throws IOException {
         Map<String, List<String>> rows = rowsByDetector();
-        return DetectorCatalogue.all().stream().flatMap(d -> d.parameters().stream()
-                .filter(p -> !p.key().equals("intervalMillis"))
-                .map(p -> DynamicTest.dynamicTest(
-                        d.name() + " " + p.key(), () -> assertThat(rows.getOrDefault(d.name(), List.of()))
-                                .anySatisfy(row -> describes(row, p)))));
+        return DetectorCatalogue.all().stream()
+                .flatMap(d -> d.parameters().stream()
+                        .filter(p -> !p.key().equals("intervalMillis"))
+                        .map(p -> DynamicTest.dynamicTest(
+                                d.name() + " " + p.key(),
+                                () -> assertThat(rows.getOrDefault(d.name(), List.of()))
+                                        .anySatisfy(row -> describes(row, p)))));
     }
 
     @TestFactory

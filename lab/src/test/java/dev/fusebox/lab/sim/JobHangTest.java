@@ -26,7 +26,7 @@ class JobHangTest {
 
         @Override
         public void onNotice(long atNanos, int member, Session session, Notice notice) {
-            List<String> own = byMember.computeIfAbsent(member, unused -> new ArrayList<>());
+            List<String> own = byMember.computeIfAbsent(member, _ -> new ArrayList<>());
             switch (notice) {
                 case Notice.HangDetected n -> {
                     own.add("hang " + n.hang().members());

@@ -112,7 +112,8 @@ class RankHangTest {
     @Test
     void silentPauseOfFiveLimitsAtEachCheckpointCostsThreeRestarts() throws IOException {
         assertThat(burns(run(Files.readString(Path.of("scenarios/silent-checkpoints.yaml")), 1)))
-                .zipSatisfy(List.of(10, 20, 40), (text, limit) -> assertThat(text)
-                        .contains("No sign of life for " + limit + " s"));
+                .zipSatisfy(
+                        List.of(10, 20, 40),
+                        (text, limit) -> assertThat(text).contains("No sign of life for " + limit + " s"));
     }
 }

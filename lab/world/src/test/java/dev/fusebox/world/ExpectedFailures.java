@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 public record ExpectedFailures<K>(Map<K, KnownFault> causes) {
     /** Asserts that this case fails if it is marked, and passes if not. */
     public void judge(K key, boolean passes) {
-        judge(List.of(key), Function.identity(), any -> passes);
+        judge(List.of(key), Function.identity(), _ -> passes);
     }
 
     /** Asserts that, of these results, exactly the marked ones fail. */

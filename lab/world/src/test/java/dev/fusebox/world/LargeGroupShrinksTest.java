@@ -32,7 +32,8 @@ class LargeGroupShrinksTest extends Scenario {
         assertThat(world.referee.planned.failures()).isEmpty();
         assertThat(group.isWhole()).isTrue();
         assertThat(group.status().path("epoch").asLong()).isEqualTo(epoch);
-        assertThat(pods.subList(0, SURVIVORS)).allSatisfy(pod -> assertThat(world.referee.planned.leavesSeenBy(pod))
-                .hasSize(MEMBERS - SURVIVORS));
+        assertThat(pods.subList(0, SURVIVORS))
+                .allSatisfy(pod ->
+                        assertThat(world.referee.planned.leavesSeenBy(pod)).hasSize(MEMBERS - SURVIVORS));
     }
 }

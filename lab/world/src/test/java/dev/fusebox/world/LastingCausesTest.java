@@ -109,8 +109,9 @@ class LastingCausesTest {
     }
 
     static Stream<Arguments> runs() {
-        return Stream.of(Bug.values()).flatMap(bug -> Stream.of(20, 180, 600)
-                .flatMap(seconds -> Stream.of(true, false).map(steps -> Arguments.of(bug, seconds, steps))));
+        return Stream.of(Bug.values())
+                .flatMap(bug -> Stream.of(20, 180, 600)
+                        .flatMap(seconds -> Stream.of(true, false).map(steps -> Arguments.of(bug, seconds, steps))));
     }
 
     @Tag("long")

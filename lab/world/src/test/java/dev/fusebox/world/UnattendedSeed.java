@@ -126,8 +126,9 @@ final class UnattendedSeed {
         int zones = lostZones + random.nextInt(1, 4);
         String faults = shape.owner()
                 + (shape.minMembers() < shape.pods() ? ", elastic, " : ", ")
-                + Stream.concat(lasting.stream(), passing.stream().map(f -> f.getClass()
-                                .getSimpleName()))
+                + Stream.concat(
+                                lasting.stream(),
+                                passing.stream().map(f -> f.getClass().getSimpleName()))
                         .map(Object::toString)
                         .collect(Collectors.joining(" + "));
         try (World world = new World(seed, nodes(shape, zones, lostZones), UnattendedJob.GRANTS)) {

@@ -71,10 +71,11 @@ class WearTest {
                 "after 30 and 300 faults: status of %d and %d bytes, %d and %d entries, bursts of %.0f and %.0f s%n",
                 firstBytes, statusBytes, sum(first), sum(last), firstSeconds, lastSeconds);
 
-        assertThat(last).containsKeys(LIMITS.keySet().toArray(String[]::new)).allSatisfy((field, entries) -> assertThat(
-                        entries)
-                .as(field)
-                .isLessThanOrEqualTo(LIMITS.getOrDefault(field, first.getOrDefault(field, 0) + SLACK)));
+        assertThat(last)
+                .containsKeys(LIMITS.keySet().toArray(String[]::new))
+                .allSatisfy((field, entries) -> assertThat(entries)
+                        .as(field)
+                        .isLessThanOrEqualTo(LIMITS.getOrDefault(field, first.getOrDefault(field, 0) + SLACK)));
         // The numbers in the status get more digits.
         assertThat(statusBytes).isLessThan(firstBytes + firstBytes / 20);
         assertThat(lastSeconds).isLessThan(1.2 * firstSeconds);

@@ -148,8 +148,9 @@ public record NodeRecord(String boot, List<Entry> entries) {
         List<Entry> waits =
                 ofThisBoot().filter(entry -> entry.what == What.NO_ROOM).toList();
         return !waits.isEmpty()
-                && now.isBefore(
-                        waits.getFirst().at.plus(Duration.ofHours(1L << Math.min(MAX_DOUBLINGS, waits.size() - 1))));
+                && now.isBefore(waits.getFirst()
+                        .at
+                        .plus(Duration.ofHours(1L << Math.min(MAX_DOUBLINGS, waits.size() - 1))));
     }
 
     private Stream<Entry> ofThisBoot() {

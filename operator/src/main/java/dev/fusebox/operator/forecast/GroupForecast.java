@@ -27,12 +27,11 @@ record GroupForecast(GroupSpec spec, GroupSetUp setUp, Rehearsal rules, Observed
     /** Returns one forecast for each {@link Fault}, in the order of that enum. */
     List<Forecast> all() {
         JobForecaster job = new JobForecaster(spec, setUp, rules, work);
-        Function<Fault, Forecast> ofType =
-                switch (spec.type().orElseThrow()) {
-                    case CLUSTERED_SERVICE -> new ServiceForecaster(job, spec, setUp, repairs())::of;
-                    case DISTRIBUTED_JOB -> job::of;
-                    case MODEL_REPLICA -> new ReplicaForecaster(job, spec, setUp)::of;
-                };
+        Function<Fault, Forecast> ofType = switch (spec.type().orElseThrow()) {
+            case CLUSTERED_SERVICE -> new ServiceForecaster(job, spec, setUp, repairs())::of;
+            case DISTRIBUTED_JOB -> job::of;
+            case MODEL_REPLICA -> new ReplicaForecaster(job, spec, setUp)::of;
+        };
         return Stream.of(Fault.values()).map(ofType).map(this::onceStarted).toList();
     }
 

@@ -155,7 +155,7 @@ final class GroupStateBuilder {
         return recovery.stalls(now, waiting.what())
                 .with(Source.GIVEN_UP, incidents::givenUp)
                 .with(Source.UNSCHEDULABLE_PODS, () -> unschedulable)
-                .with(Source.HELD_UP_PODS, () -> waiting.stall().filter(any -> !memberAvailability.hasStartingMember()))
+                .with(Source.HELD_UP_PODS, () -> waiting.stall().filter(_ -> !memberAvailability.hasStartingMember()))
                 .with(Source.LONG_START, () -> availability.stall(now.nowNanos()));
     }
 

@@ -49,10 +49,11 @@ record AgentReports(
                         .ifPresent(groups::reported);
             case IDLE -> {
                 agentStates.refusedGroups(uid, message.getIdle().getRefusedGroupsList());
-                message.getIdle().getProgressList().forEach(report -> groups.get(
-                                report.getGroupEpoch().getGroup())
-                        .filter(group -> group.onProgress(uid, report, nowNanos))
-                        .ifPresent(groups::markDirty));
+                message.getIdle()
+                        .getProgressList()
+                        .forEach(report -> groups.get(report.getGroupEpoch().getGroup())
+                                .filter(group -> group.onProgress(uid, report, nowNanos))
+                                .ifPresent(groups::markDirty));
                 message.getIdle().getFirstStepsList().forEach(first -> firstStep(uid, first, nowNanos));
                 message.getIdle().getLastAnswersList().forEach(last -> lastAnswer(uid, last, nowNanos));
                 if (message.getIdle().hasFailure()) {

@@ -41,11 +41,12 @@ record AgentStreams(
             case HubInput.AgentOverLimit(String uid, int limit) ->
                 facts.pod(uid).ifPresent(pod -> sizeLimits.refused(uid, limit));
             case HubInput.AgentQuarantined(String uid) ->
-                facts.pod(uid).ifPresent(pod -> groups.of(uid).stream()
-                        .map(ManagedGroup::spec)
-                        .filter(spec -> spec.selects(pod))
-                        .forEach(spec -> effects.accept(new HubEffect.Emit(
-                                spec, new HealthEvent.ReporterQuarantined(pod.name(), QUARANTINED)))));
+                facts.pod(uid)
+                        .ifPresent(pod -> groups.of(uid).stream()
+                                .map(ManagedGroup::spec)
+                                .filter(spec -> spec.selects(pod))
+                                .forEach(spec -> effects.accept(new HubEffect.Emit(
+                                        spec, new HealthEvent.ReporterQuarantined(pod.name(), QUARANTINED)))));
         }
     }
 

@@ -419,8 +419,9 @@ public final class Hub {
     private boolean hasReturningAgents(GroupState state) {
         return now.nanos() - termBeganNanos < RETURN_NANOS
                 && state.awaitsAgents()
-                && !state.selected().stream().allMatch(pod -> facts.nodeState(pod.node(), now.nanos())
-                        .isSilent());
+                && !state.selected().stream()
+                        .allMatch(
+                                pod -> facts.nodeState(pod.node(), now.nanos()).isSilent());
     }
 
     /** Judges all cases, and begins the next job. */
@@ -430,8 +431,9 @@ public final class Hub {
         groups.markOldOrders(now.nanos());
         evaluateDirty();
         Map<String, RepairPlanner.Group> all = new LinkedHashMap<>();
-        groups.all().forEach(group -> group.forReview(facts)
-                .ifPresent(one -> all.put(one.state().key(), one)));
+        groups.all()
+                .forEach(group -> group.forReview(facts)
+                        .ifPresent(one -> all.put(one.state().key(), one)));
         Optional<Task> task = planner.review(all, loopLag.worst(now.nanos()) >= LATE_NANOS, now);
         marks.review(all.values(), planner.cluster());
         reviewWanted = all.values().stream().anyMatch(one -> !one.planner().isIdle());
@@ -454,8 +456,11 @@ public final class Hub {
     }
 
     private void assignProbes(ManagedGroup group, GroupState state) {
-        probeAssignments.update(state.key(), state.cases(), group.probers(), uid -> facts.pod(uid)
-                .map(agentStates::addressed));
+        probeAssignments.update(
+                state.key(),
+                state.cases(),
+                group.probers(),
+                uid -> facts.pod(uid).map(agentStates::addressed));
     }
 
     private void send(List<AgentPush> pushes) {

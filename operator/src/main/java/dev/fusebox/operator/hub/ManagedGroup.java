@@ -202,8 +202,10 @@ final class ManagedGroup {
                 .recovery()
                 .actions()
                 .probers()
-                .forEach((uid, asked) ->
-                        all.merge(uid, asked, (some, more) -> Stream.concat(some.stream(), more.stream())
+                .forEach((uid, asked) -> all.merge(
+                        uid,
+                        asked,
+                        (some, more) -> Stream.concat(some.stream(), more.stream())
                                 .distinct()
                                 .toList()));
         return all;

@@ -132,9 +132,14 @@ final class RunAdvisor {
                                 .noneMatch(group -> group.spec().selects(pod)))
                 .forEach(pod -> {
                     RunAdvice.Builder advice = RunAdvice.newBuilder();
-                    pod.command().rules().noGroup().ifPresent(none -> advice.setReason(none.why())
-                            .setAction(
-                                    none.stepsAside(nowNanos) ? RunAdvice.Action.STEP_ASIDE : RunAdvice.Action.WAIT));
+                    pod.command()
+                            .rules()
+                            .noGroup()
+                            .ifPresent(none -> advice.setReason(none.why())
+                                    .setAction(
+                                            none.stepsAside(nowNanos)
+                                                    ? RunAdvice.Action.STEP_ASIDE
+                                                    : RunAdvice.Action.WAIT));
                     send(pod.uid(), advice.build());
                     if (pod.running()) {
                         waiting.merge(pod.namespace(), 1, Integer::sum);

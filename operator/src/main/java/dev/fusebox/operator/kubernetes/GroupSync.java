@@ -76,7 +76,7 @@ public final class GroupSync {
         Optional.ofNullable(group.getStatus())
                 .map(status -> status.recovery)
                 .filter(recovery -> StatusReader.number(recovery.handOvers) > 0)
-                .map(any -> new HubInput.HandOverStored(
+                .map(_ -> new HubInput.HandOverStored(
                         key(group), group.getMetadata().getUid(), life(group).epoch()))
                 .ifPresent(inputs);
     }

@@ -41,9 +41,13 @@ final class KubernetesLease implements LeaseStore {
 
     @Override
     public Optional<LeaseRecord> read() throws Unavailable {
-        return ask("get", () -> Optional.ofNullable(
-                        client.leases().inNamespace(namespace).withName(NAME).get())
-                .map(KubernetesLease::claim));
+        return ask(
+                "get",
+                () -> Optional.ofNullable(client.leases()
+                                .inNamespace(namespace)
+                                .withName(NAME)
+                                .get())
+                        .map(KubernetesLease::claim));
     }
 
     @Override

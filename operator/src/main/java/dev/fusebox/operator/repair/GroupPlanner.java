@@ -229,7 +229,7 @@ public final class GroupPlanner {
             Moment now,
             Consumer<HealthEvent> events) {
         current.forEach((uid, situation) -> candidates
-                .computeIfAbsent(uid, unused -> new Candidate(situation))
+                .computeIfAbsent(uid, _ -> new Candidate(situation))
                 .update(situation, now.nanos())
                 .ifPresent(events));
         candidates.forEach((uid, candidate) -> {

@@ -154,7 +154,7 @@ final class HeldNodes {
     /** The mark of a bad node is an entry of its record, which no longer counts once the node has booted again. */
     private static Optional<Reopening> afterRepair(NodeFact node, boolean well) {
         return Optional.of(new Reopening("it has booted again, which counts as a repair", false))
-                .filter(any -> well && node.record().timesLeft() == 0);
+                .filter(_ -> well && node.record().timesLeft() == 0);
     }
 
     /** Records an attempt at a release, so that another attempt waits for its back-off. */

@@ -284,7 +284,7 @@ public final class MarkPlanner {
                 return;
             }
             Optional<String> accuserNode = Optional.of(healthy.getFirst().node())
-                    .filter(any -> situation.peers().isPair());
+                    .filter(_ -> situation.peers().isPair());
             ask(pod);
             begin(state, new MarkTask.Listen(pod, healthy, accuserNode));
         }

@@ -175,7 +175,7 @@ final class MarkedPod {
         if (result != MarkResult.DONE) {
             // After a failed request the mark may still be there, and so still counts against the cap.
             confirmed = false;
-            claim = claim.filter(any -> result == MarkResult.NOT_FRESH);
+            claim = claim.filter(_ -> result == MarkResult.NOT_FRESH);
             return Optional.empty();
         }
         confirmed = claim.isPresent();
@@ -183,13 +183,13 @@ final class MarkedPod {
         dryRunReported = task.dryRun();
         if (task.dryRun()) {
             return Optional.<HealthEvent>of(new HealthEvent.DryRun(action(task.pod())))
-                    .filter(any -> first);
+                    .filter(_ -> first);
         }
         told = true;
         leftAt = leftAt.or(() -> Optional.of(now.wall()));
         return Optional.<HealthEvent>of(new HealthEvent.LeftServices(
                         action(task.pod()), task.cause().why()))
-                .filter(any -> first);
+                .filter(_ -> first);
     }
 
     /** Returns the event about the pod's return, once it serves again and no further mark is planned. */
@@ -208,7 +208,7 @@ final class MarkedPod {
     Optional<HealthEvent> obstacle(PodFact pod, Optional<Reason> byRules, long nowNanos) {
         Optional<Reason> shown = byRules.filter(Set.of(Reason.NO_SECOND_WITNESS, Reason.TOO_MANY_MARKS)::contains)
                 .or(() -> byWorker)
-                .filter(any -> !marked && pod.isReadyByItself());
+                .filter(_ -> !marked && pod.isReadyByItself());
         blocked.update(shown.isPresent(), nowNanos);
         return shown.filter(reason -> blocked.hasLasted(SETTLED_SECONDS, nowNanos) && announced.add(reason))
                 .map(reason -> new HealthEvent.ActionSkipped(action(pod), reason.text(), reason.message()));

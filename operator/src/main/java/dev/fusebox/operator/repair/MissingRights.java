@@ -147,15 +147,12 @@ final class MissingRights {
 
     /** Returns whether RBAC denies the right, or the chart has given it to the operator only for other groups. */
     private boolean isMissing(Task.Ask right, GroupSpec spec) {
-        Action.Kind kind =
-                switch (right.resource()) {
-                    case "pods/eviction" -> Action.Kind.EVICT;
-                    case "pods" ->
-                        spec.remediation().podAction() == PodAction.DELETE
-                                ? Action.Kind.DELETE
-                                : Action.Kind.FORCE_DELETE;
-                    default -> Action.Kind.onNodes(spec);
-                };
+        Action.Kind kind = switch (right.resource()) {
+            case "pods/eviction" -> Action.Kind.EVICT;
+            case "pods" ->
+                spec.remediation().podAction() == PodAction.DELETE ? Action.Kind.DELETE : Action.Kind.FORCE_DELETE;
+            default -> Action.Kind.onNodes(spec);
+        };
         return grants.withholds(spec, kind)
                 || (known.containsKey(right) && known.get(right).missing());
     }

@@ -77,10 +77,12 @@ final class NodeRecords {
                         .isPresent()) {
             return List.of();
         }
-        unwritten.keySet().removeIf(event -> cluster.facts()
-                .node(event.node)
-                .filter(node -> !node.excluded())
-                .isEmpty());
+        unwritten
+                .keySet()
+                .removeIf(event -> cluster.facts()
+                        .node(event.node)
+                        .filter(node -> !node.excluded())
+                        .isEmpty());
         Map<String, List<Event>> events = unwritten.keySet().stream().collect(Collectors.groupingBy(Event::node));
         Map<NodeFact, NodeRecord> wanted = new LinkedHashMap<>();
         for (NodeFact node : cluster.facts().nodes()) {
@@ -105,7 +107,7 @@ final class NodeRecords {
         retries.keySet()
                 .retainAll(writes.stream().map(write -> write.node().name()).toList());
         written.keySet().removeIf(event -> event.at.isBefore(now.wall().minus(NodeRecord.FAILURE_MEMORY)));
-        settledNanos = Optional.of(now.nanos()).filter(any -> writes.isEmpty());
+        settledNanos = Optional.of(now.nanos()).filter(_ -> writes.isEmpty());
         closed = cluster.bad().marks().keySet();
         return writes.stream()
                 .filter(write ->

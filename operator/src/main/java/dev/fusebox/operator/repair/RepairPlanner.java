@@ -183,13 +183,13 @@ public final class RepairPlanner {
                 .flatMap(group -> group.planner().next(group.spec(), now).stream())
                 .findFirst()
                 .or(() -> releases.stream()
-                        .filter(any -> view.figures().leadingSeconds() >= HISTORY_READ_SECONDS)
+                        .filter(_ -> view.figures().leadingSeconds() >= HISTORY_READ_SECONDS)
                         .findFirst())
                 .or(() -> writes.stream().findFirst())
                 .or(() -> rights.due(
                         repairing.stream().flatMap(group -> MissingRights.wanted(group.spec())), now.nanos()));
-        task.ifPresent(
-                next -> running = OptionalLong.of(next instanceof Task.Repair repair ? begin(repair.situation()) : 0));
+        task.ifPresent(next ->
+                running = OptionalLong.of(next instanceof Task.Repair repair ? begin(repair.situation()) : 0));
         return task;
     }
 

@@ -30,14 +30,15 @@ public record BadNodeMark(String group, RemovalId move, String evidence, Instant
 
     /** Reads the stored form. */
     public static Optional<BadNodeMark> parse(String text) {
-        return NodeMark.parse(text).flatMap(mark -> Optional.of(ID.matcher(mark.id()))
-                .filter(Matcher::matches)
-                .flatMap(parts -> RemovalId.parse(parts.group(1))
-                        .map(move -> new BadNodeMark(
-                                mark.group(),
-                                move,
-                                parts.group(2),
-                                Instant.ofEpochSecond(Long.parseLong(parts.group(3)))))));
+        return NodeMark.parse(text)
+                .flatMap(mark -> Optional.of(ID.matcher(mark.id()))
+                        .filter(Matcher::matches)
+                        .flatMap(parts -> RemovalId.parse(parts.group(1))
+                                .map(move -> new BadNodeMark(
+                                        mark.group(),
+                                        move,
+                                        parts.group(2),
+                                        Instant.ofEpochSecond(Long.parseLong(parts.group(3)))))));
     }
 
     /** Returns whether the node was closed for that reason. */

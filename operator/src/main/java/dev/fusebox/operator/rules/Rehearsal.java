@@ -96,8 +96,10 @@ public record Rehearsal(
                 new MarkSituation.Peers(otherNodes + 1, checkFails ? otherNodes + 1 : otherNodes, otherNodes + 1),
                 true,
                 grants);
-        return situation.blockedBy().or(() -> Optional.of(Reason.RIGHTS_MISSING)
-                .filter(missing -> forbidden.contains(Action.Kind.MARK_UNREADY)));
+        return situation
+                .blockedBy()
+                .or(() -> Optional.of(Reason.RIGHTS_MISSING)
+                        .filter(missing -> forbidden.contains(Action.Kind.MARK_UNREADY)));
     }
 
     /** Returns whether the failed pod would really be taken out of its Services, which a dry run only reports. */
@@ -153,8 +155,10 @@ public record Rehearsal(
     }
 
     private Optional<Reason> ask(Situation situation) {
-        return situation.blockedBy().or(() -> Optional.of(Reason.RIGHTS_MISSING)
-                .filter(missing -> forbidden.contains(situation.action().kind())));
+        return situation
+                .blockedBy()
+                .or(() -> Optional.of(Reason.RIGHTS_MISSING)
+                        .filter(missing -> forbidden.contains(situation.action().kind())));
     }
 
     private Limits.Cluster cluster() {
@@ -170,23 +174,21 @@ public record Rehearsal(
     }
 
     private Optional<NodeFact> nodeAt(Scene scene, Step step) {
-        ConditionStatus ready =
-                switch (scene) {
-                    case LOST_NODE -> ConditionStatus.UNKNOWN;
-                    case FAULT_SEEN_BY_KUBELET -> ConditionStatus.FALSE;
-                    case FAILED_APPLICATION, FROZEN_POD, BAD_NODE, SURVIVOR -> ConditionStatus.TRUE;
-                };
+        ConditionStatus ready = switch (scene) {
+            case LOST_NODE -> ConditionStatus.UNKNOWN;
+            case FAULT_SEEN_BY_KUBELET -> ConditionStatus.FALSE;
+            case FAILED_APPLICATION, FROZEN_POD, BAD_NODE, SURVIVOR -> ConditionStatus.TRUE;
+        };
         Set<String> faults = scene == Scene.BAD_NODE ? spec.remediation().nodeConditions() : Set.of();
         return node.map(now -> now.inState(ready, step == Step.POD_ON_TAINTED_NODE, faults));
     }
 
     private Evidence evidence(Scene scene) {
-        Evidence.SelfReport own =
-                switch (scene) {
-                    case FROZEN_POD, FAULT_SEEN_BY_KUBELET, LOST_NODE -> Evidence.SelfReport.NOTHING;
-                    case FAILED_APPLICATION, BAD_NODE -> Evidence.SelfReport.FAILED;
-                    case SURVIVOR -> Evidence.SelfReport.BURNT;
-                };
+        Evidence.SelfReport own = switch (scene) {
+            case FROZEN_POD, FAULT_SEEN_BY_KUBELET, LOST_NODE -> Evidence.SelfReport.NOTHING;
+            case FAILED_APPLICATION, BAD_NODE -> Evidence.SelfReport.FAILED;
+            case SURVIVOR -> Evidence.SelfReport.BURNT;
+        };
         return new Evidence(
                 own,
                 new Evidence.Probes(otherNodes, otherNodes, otherNodes, false, false),

@@ -119,7 +119,7 @@ public record RepairSituation(
         if (isNodeSilent()) {
             return deadNodeId(spec, pod.node());
         }
-        Optional<String> closedBy = holdingRepair().filter(any -> !onNode && !isFate() && hasNodeFault());
+        Optional<String> closedBy = holdingRepair().filter(_ -> !onNode && !isFate() && hasNodeFault());
         if (closedBy.isPresent()) {
             return closedBy.get();
         }
@@ -169,16 +169,15 @@ public record RepairSituation(
 
     @Override
     public String why() {
-        String failure =
-                switch (evidence.selfReport()) {
-                    case BURNT -> "the fuse burnt, and the fate is RestartPods";
-                    case FAILED -> "the agent of " + pod.name() + " reports that its application has failed";
-                    case NOTHING, RECOVERED ->
-                        restsOnEarlierProbes()
-                                ? pod.name() + " has been silent since other nodes confirmed its failure"
-                                : evidence.probes().failing() + " of "
-                                        + evidence.probes().asked() + " other nodes cannot reach " + pod.name();
-                };
+        String failure = switch (evidence.selfReport()) {
+            case BURNT -> "the fuse burnt, and the fate is RestartPods";
+            case FAILED -> "the agent of " + pod.name() + " reports that its application has failed";
+            case NOTHING, RECOVERED ->
+                restsOnEarlierProbes()
+                        ? pod.name() + " has been silent since other nodes confirmed its failure"
+                        : evidence.probes().failing() + " of "
+                                + evidence.probes().asked() + " other nodes cannot reach " + pod.name();
+        };
         return failure
                 + (hasNodeFault() ? ", and its node has one of the nodeConditions" : "")
                 + (pod.containers().unhealthyDevice() ? ", and one of its devices is unhealthy" : "")

@@ -21,8 +21,9 @@ final class DiagnosisText {
         Map<String, List<String>> names = new LinkedHashMap<>();
         for (PodDiagnosis.Kind kind : kinds) {
             for (PodFact pod : pods) {
-                pod.diagnosis(kind).ifPresent(text -> names.computeIfAbsent(text, key -> new ArrayList<>())
-                        .add(pod.name()));
+                pod.diagnosis(kind)
+                        .ifPresent(text -> names.computeIfAbsent(text, key -> new ArrayList<>())
+                                .add(pod.name()));
             }
         }
         return names.entrySet().stream()

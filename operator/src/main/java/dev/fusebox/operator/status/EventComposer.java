@@ -144,8 +144,11 @@ public final class EventComposer {
         began(old, after, ConditionReason.LINKS_HEALTHY, c -> c.getStatus().equals("False"))
                 .ifPresent(c -> events.add(new GroupEvent(true, "LinkDegraded", c.getMessage())));
         for (String reason : List.of(ConditionReason.MEMBER_HANGS, ConditionReason.MEMBER_STRAGGLES)) {
-            began(old, after, ConditionReason.APPLICATION_PROGRESSING, c -> c.getReason()
-                            .equals(reason))
+            began(
+                            old,
+                            after,
+                            ConditionReason.APPLICATION_PROGRESSING,
+                            c -> c.getReason().equals(reason))
                     .ifPresent(c -> events.add(new GroupEvent(true, reason, c.getMessage())));
         }
         began(old, after, ConditionReason.STORM_ACTIVE, c -> c.getStatus().equals("True"))

@@ -51,7 +51,7 @@ final class ProblemComposer {
 
     private static Optional<Problem> when(String status, ConditionDraft condition, boolean isError) {
         return Optional.of(Problem.of(condition, isError, ""))
-                .filter(any -> condition.status().equals(status));
+                .filter(_ -> condition.status().equals(status));
     }
 
     private static Optional<Problem> progress(GroupState state, ConditionDraft condition) {
@@ -64,12 +64,11 @@ final class ProblemComposer {
     }
 
     private static Optional<Problem> hindrance(ProgressReport report) {
-        Optional<String> reason =
-                switch (report.getHindrance()) {
-                    case BLIND -> Optional.of(ProblemReason.HANGS_NOT_RESTARTED);
-                    case ALIVE -> Optional.of(ProblemReason.RESTART_HELD_BACK);
-                    case NONE, UNRECOGNIZED -> Optional.empty();
-                };
+        Optional<String> reason = switch (report.getHindrance()) {
+            case BLIND -> Optional.of(ProblemReason.HANGS_NOT_RESTARTED);
+            case ALIVE -> Optional.of(ProblemReason.RESTART_HELD_BACK);
+            case NONE, UNRECOGNIZED -> Optional.empty();
+        };
         return reason.map(known -> Problem.warning(known, report.getHindranceText(), ""));
     }
 
@@ -86,7 +85,7 @@ final class ProblemComposer {
             case ConditionReason.GROUP_INTACT ->
                 Optional.of(new Problem(
                                 ProblemReason.INCOMPLETE, !state.cases().isEmpty(), ready.type(), ready.message(), ""))
-                        .filter(any -> state.healthy() < state.selected().size());
+                        .filter(_ -> state.healthy() < state.selected().size());
             case ConditionReason.SCALED_TO_ZERO -> Optional.empty();
             case ConditionReason.NO_PODS_SELECTED,
                     ConditionReason.SCHEDULING_GATED,

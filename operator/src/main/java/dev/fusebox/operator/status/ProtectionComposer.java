@@ -26,7 +26,7 @@ final class ProtectionComposer {
         Optional<ProtectionStatus> stored = before.map(status -> status.protection);
         ProtectionStatus protection = unknown();
         protection.profile = inForce(profile, state.remediation().policy().unattended());
-        protection.agentVersions = stored.filter(any -> known.agentVersions().isEmpty())
+        protection.agentVersions = stored.filter(_ -> known.agentVersions().isEmpty())
                 .map(earlier -> earlier.agentVersions)
                 .orElse(known.agentVersions());
         if (!known.forecasts().isEmpty()) {

@@ -169,7 +169,7 @@ final class ReadyCondition {
         }
         return switch (startup.phase()) {
             case PROTECTED, UNPROTECTED -> Optional.of("Starting");
-            case DOWN -> Optional.of("Not running").filter(any -> !pod.node().isEmpty());
+            case DOWN -> Optional.of("Not running").filter(_ -> !pod.node().isEmpty());
             case FAILS_CHECK -> Optional.of("Failing the check");
             case DONE -> Optional.empty();
         };

@@ -68,7 +68,7 @@ final class SetUpProblems {
                         ConditionReason.PAUSED,
                         "The group is paused, so it gets no repair, and no restart after a hang.",
                         "Run kubectl fusebox resume."))
-                .filter(any -> !policy.pauseRequests().isEmpty());
+                .filter(_ -> !policy.pauseRequests().isEmpty());
         return Stream.concat(withheld.stream(), paused.stream());
     }
 
@@ -129,7 +129,7 @@ final class SetUpProblems {
                         diagnosed(state, Kind.WRAPPED_BY_GUESS, ProblemReason.CONTAINER_GUESSED, false),
                         diagnosed(state, Kind.LIVENESS_PROBE, ProblemReason.LIVENESS_PROBE, false),
                         diagnosed(state, Kind.COUNTED_RESTARTS, ProblemReason.RESTARTS_COUNTED, false)
-                                .filter(any -> restartsInPlace),
+                                .filter(_ -> restartsInPlace),
                         diagnosed(state, Kind.LOWER_QOS_CLASS, ProblemReason.LOWER_QOS_CLASS, false))
                 .flatMap(Optional::stream);
     }
@@ -177,7 +177,7 @@ final class SetUpProblems {
                                 ProblemReason.STEPPED_ASIDE,
                                 "Commands with the label fusebox.dev/run have stepped aside, so Fusebox only watches them.",
                                 "Remove the cause that their logs and the event SteppedAside name, and delete all these pods at once."))
-                .filter(any -> !aside.isEmpty());
+                .filter(_ -> !aside.isEmpty());
     }
 
     private static Optional<Problem> ignoredOptions(Protection protection) {

@@ -218,7 +218,7 @@ record JobAdapter(JsonNode object) implements WorkloadAdapter {
         }
         return reasonAtFirstFailure()
                 .or(() -> Optional.of(isZero("maxFailedIndexes") ? "MaxFailedIndexesExceeded" : "FailedIndexes")
-                        .filter(any -> allAreFatal || isZero("backoffLimitPerIndex")));
+                        .filter(_ -> allAreFatal || isZero("backoffLimitPerIndex")));
     }
 
     /** Returns the reason with which the whole Job fails at the first failure of a pod; empty if it goes on. */

@@ -70,10 +70,12 @@ record JobSetAdapter(JsonNode object) implements WorkloadAdapter {
                 || (policy.path("operator").asText().equals("Any") && targets(policy, role) && severalJobs)
                 || needsOnlySome(role, name -> targets(policy, name))
                 || jobs().valueStream()
-                        .anyMatch(later -> needsOnlySome(role, name -> named(later.path("dependsOn"), name)
-                                .path("status")
-                                .asText()
-                                .equals("Complete")));
+                        .anyMatch(later -> needsOnlySome(
+                                role,
+                                name -> named(later.path("dependsOn"), name)
+                                        .path("status")
+                                        .asText()
+                                        .equals("Complete")));
     }
 
     @Override

@@ -19,9 +19,10 @@ public final class NamespaceView {
     public NamespaceView(List<WorkloadPod> pods, List<ExistingGroup> groups) {
         this.pods = pods;
         for (ExistingGroup group : groups) {
-            selectedBy(group.selector()).forEach(pod -> groupsByPod
-                    .computeIfAbsent(pod.name(), name -> new ArrayList<>(1))
-                    .add(group));
+            selectedBy(group.selector())
+                    .forEach(pod -> groupsByPod
+                            .computeIfAbsent(pod.name(), name -> new ArrayList<>(1))
+                            .add(group));
         }
     }
 

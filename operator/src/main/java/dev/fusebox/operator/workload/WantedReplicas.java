@@ -43,8 +43,10 @@ public record WantedReplicas(String kind, String name, Map<String, String> label
         List<WantedReplicas> selected = workloads.stream()
                 .filter(workload -> selector.selectsLabels(workload.labels))
                 .toList();
-        boolean complete = owners.stream().allMatch(owner -> selected.stream()
-                .anyMatch(workload -> workload.kind.equals(owner.kind()) && workload.name.equals(owner.name())));
+        boolean complete = owners.stream()
+                .allMatch(owner -> selected.stream()
+                        .anyMatch(
+                                workload -> workload.kind.equals(owner.kind()) && workload.name.equals(owner.name())));
         return selected.isEmpty() || !complete
                 ? OptionalInt.empty()
                 : OptionalInt.of(

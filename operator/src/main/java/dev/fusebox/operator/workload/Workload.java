@@ -27,8 +27,9 @@ public record Workload(
     }
 
     boolean wantsReadiness() {
-        return profile.found().map(Profile::readiness).orElseGet(() -> groups.stream()
-                .anyMatch(ExistingGroup::hasReadiness));
+        return profile.found()
+                .map(Profile::readiness)
+                .orElseGet(() -> groups.stream().anyMatch(ExistingGroup::hasReadiness));
     }
 
     /** Returns whether only the namespace's label asks for readiness, and nothing shows that the pods need each other. */

@@ -49,11 +49,12 @@ class AccusationsTest {
         List.of(0, 1, 2).forEach(observer -> cluster.accuse(observer, 3, 1));
         cluster.run(100);
         // Members that receive the smaller side's votes repeat them, without a verdict of their own.
-        List.of(0, 1, 2).forEach(observer -> List.of(0, 1, 2).forEach(subject -> {
-            if (!observer.equals(subject)) {
-                cluster.suspects(observer, subject, 1);
-            }
-        }));
+        List.of(0, 1, 2)
+                .forEach(observer -> List.of(0, 1, 2).forEach(subject -> {
+                    if (!observer.equals(subject)) {
+                        cluster.suspects(observer, subject, 1);
+                    }
+                }));
         cluster.run(100);
         assertThat(cluster.state().cases()).extracting(Case::uid).containsExactly(VirtualCluster.uid(3));
     }

@@ -34,10 +34,13 @@ class AvailabilityTest {
     private void container(int number, Stage stage, int restarts, boolean ready) {
         ContainerStart start =
                 new ContainerStart(stage, Optional.empty(), probeSeconds, false, ready, false, Optional.empty());
-        cluster.pods.computeIfPresent(uid(number), (uid, pod) -> TestingPod.like(pod)
-                .ready(ready ? ConditionStatus.TRUE : ConditionStatus.FALSE)
-                .containers(new PodFact.Containers(false, OptionalInt.empty(), restarts, "", false, false, start))
-                .fact());
+        cluster.pods.computeIfPresent(
+                uid(number),
+                (uid, pod) -> TestingPod.like(pod)
+                        .ready(ready ? ConditionStatus.TRUE : ConditionStatus.FALSE)
+                        .containers(
+                                new PodFact.Containers(false, OptionalInt.empty(), restarts, "", false, false, start))
+                        .fact());
         cluster.run(1);
     }
 

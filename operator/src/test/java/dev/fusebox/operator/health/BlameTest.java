@@ -348,8 +348,9 @@ class BlameTest {
         return IntStream.range(0, items.size()).boxed().flatMap(index -> {
             List<T> rest = new ArrayList<>(items);
             T first = rest.remove(index.intValue());
-            return orders(rest).map(order -> Stream.concat(Stream.of(first), order.stream())
-                    .toList());
+            return orders(rest)
+                    .map(order ->
+                            Stream.concat(Stream.of(first), order.stream()).toList());
         });
     }
 

@@ -132,11 +132,13 @@ class FormingTest {
     @Test
     void groupStallsAfterFiveMinutesWhenAnUnreadyStatefulSetPodBlocksTheOthers() {
         VirtualCluster cluster = cluster(1, 6).attachAll();
-        cluster.pods.computeIfPresent(uid(0), (uid, pod) -> TestingPod.like(pod)
-                .owner(new Owner("apps/v1", "StatefulSet", "cart", "uid-of-set"))
-                .running(true)
-                .ready(ConditionStatus.FALSE)
-                .fact());
+        cluster.pods.computeIfPresent(
+                uid(0),
+                (uid, pod) -> TestingPod.like(pod)
+                        .owner(new Owner("apps/v1", "StatefulSet", "cart", "uid-of-set"))
+                        .running(true)
+                        .ready(ConditionStatus.FALSE)
+                        .fact());
         cluster.run(100);
         cluster.run(FIVE_MINUTES - 1);
         assertThat(cluster.state().remediation().stall()).isEmpty();

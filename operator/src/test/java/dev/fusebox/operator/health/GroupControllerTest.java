@@ -180,9 +180,10 @@ class GroupControllerTest {
         assertThat(cluster.run(900).life()).isEqualTo(new EpochState(1, Fuse.BURNT));
         assertThat(cluster.run(100).life()).isEqualTo(new EpochState(2, Fuse.FORMING));
         for (int i = 0; i < 3; i++) {
-            assertThat(cluster.rosters(i)).last().satisfies(roster -> assertThat(
-                            roster.getGroupEpoch().getEpoch())
-                    .isEqualTo(2));
+            assertThat(cluster.rosters(i))
+                    .last()
+                    .satisfies(roster ->
+                            assertThat(roster.getGroupEpoch().getEpoch()).isEqualTo(2));
             cluster.report(i, 2, FuseState.INTACT);
         }
         assertThat(cluster.run(10).life()).isEqualTo(new EpochState(2, Fuse.INTACT));
@@ -276,9 +277,11 @@ class GroupControllerTest {
         VirtualCluster cluster = VirtualCluster.intact(3);
         cluster.pushes.clear();
         cluster.controller.drainEvents();
-        cluster.pods.computeIfPresent(uid(1), (uid, pod) -> TestingPod.like(pod)
-                .failed("app OOMKilled, exit code 137")
-                .fact());
+        cluster.pods.computeIfPresent(
+                uid(1),
+                (uid, pod) -> TestingPod.like(pod)
+                        .failed("app OOMKilled, exit code 137")
+                        .fact());
         cluster.run(10);
         assertThat(facts(cluster).stream().map(ReportedFact::getKind).distinct())
                 .as("agents of the first release know only of the first")

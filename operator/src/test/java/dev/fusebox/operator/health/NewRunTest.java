@@ -153,7 +153,8 @@ class NewRunTest {
             int rank = number - first;
             cluster.pod(number, true, false);
             cluster.pods.computeIfPresent(
-                    uid(number), (uid, pod) -> workload.own(TestingPod.like(pod).named("cart-" + rank), rank)
+                    uid(number),
+                    (uid, pod) -> workload.own(TestingPod.like(pod).named("cart-" + rank), rank)
                             .fact());
             cluster.attach(number);
         }

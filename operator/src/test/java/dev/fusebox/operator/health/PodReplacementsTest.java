@@ -135,9 +135,11 @@ class PodReplacementsTest {
     void restartPodsFateSkipsOptedOutOwnerRestartedAndSilentMembers() {
         cluster.pods.computeIfPresent(
                 "uid-0", (uid, pod) -> TestingPod.like(pod).excluded(true).fact());
-        cluster.pods.computeIfPresent("uid-1", (uid, pod) -> TestingPod.like(pod)
-                .owner(new Owner("leaderworkerset.x-k8s.io/v1", "LeaderWorkerSet", "l", "u"))
-                .fact());
+        cluster.pods.computeIfPresent(
+                "uid-1",
+                (uid, pod) -> TestingPod.like(pod)
+                        .owner(new Owner("leaderworkerset.x-k8s.io/v1", "LeaderWorkerSet", "l", "u"))
+                        .fact());
         cluster.controller.spec(restartsPods());
         cluster.run(100);
         cluster.report(0, 1, FuseState.BURNT);

@@ -56,9 +56,10 @@ class ReadinessRulesTest {
 
     @Test
     void epochFormsWhileNoPodIsReady() {
-        cluster.pods(3).pods.replaceAll((uid, pod) -> TestingPod.like(pod)
-                .ready(ConditionStatus.FALSE)
-                .fact());
+        cluster.pods(3)
+                .pods
+                .replaceAll((uid, pod) ->
+                        TestingPod.like(pod).ready(ConditionStatus.FALSE).fact());
         assertThat(cluster.formed().state().fuse()).isEqualTo(Fuse.INTACT);
     }
 

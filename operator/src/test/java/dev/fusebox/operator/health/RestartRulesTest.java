@@ -73,18 +73,24 @@ class RestartRulesTest {
                 VirtualCluster.uid(0),
                 (uid, pod) ->
                         TestingPod.like(pod).owner(Owner.NONE).excluded(true).fact());
-        cluster.pods.computeIfPresent(VirtualCluster.uid(1), (uid, pod) -> TestingPod.like(pod)
-                .owner(new Owner("leaderworkerset.x-k8s.io/v1", "LeaderWorkerSet", "l", "u"))
-                .excluded(false)
-                .fact());
-        cluster.pods.computeIfPresent(VirtualCluster.uid(2), (uid, pod) -> TestingPod.like(pod)
-                .owner(new Owner("jobset.x-k8s.io/v1alpha2", "JobSet", "j", "u"))
-                .excluded(false)
-                .fact());
-        cluster.pods.computeIfPresent(VirtualCluster.uid(3), (uid, pod) -> TestingPod.like(pod)
-                .owner(new Owner("example.com/v1", "JobSet", "j", "u"))
-                .excluded(false)
-                .fact());
+        cluster.pods.computeIfPresent(
+                VirtualCluster.uid(1),
+                (uid, pod) -> TestingPod.like(pod)
+                        .owner(new Owner("leaderworkerset.x-k8s.io/v1", "LeaderWorkerSet", "l", "u"))
+                        .excluded(false)
+                        .fact());
+        cluster.pods.computeIfPresent(
+                VirtualCluster.uid(2),
+                (uid, pod) -> TestingPod.like(pod)
+                        .owner(new Owner("jobset.x-k8s.io/v1alpha2", "JobSet", "j", "u"))
+                        .excluded(false)
+                        .fact());
+        cluster.pods.computeIfPresent(
+                VirtualCluster.uid(3),
+                (uid, pod) -> TestingPod.like(pod)
+                        .owner(new Owner("example.com/v1", "JobSet", "j", "u"))
+                        .excluded(false)
+                        .fact());
         cluster.run(100);
         assertThat(List.of(
                         mayRestart(cluster, 0), mayRestart(cluster, 1), mayRestart(cluster, 2), mayRestart(cluster, 3)))

@@ -149,10 +149,12 @@ class StuckJobTest extends SupervisedGroupFixture {
     @CsvSource({"LeaderWorkerSet, LeaderCreated", "JobSet, dependsOn", "RayCluster, all pods at once"})
     void unreadyFirstPodThatWaitsForTheGroupIsReportedAsADeadlockUnderAnyOwner(String kind, String remedy) {
         cluster.pods(1);
-        change(0, pod -> pod.owner(new Owner("v1", kind, "serve", "u"))
-                .command(RUNS)
-                .running(true)
-                .ready(ConditionStatus.FALSE));
+        change(
+                0,
+                pod -> pod.owner(new Owner("v1", kind, "serve", "u"))
+                        .command(RUNS)
+                        .running(true)
+                        .ready(ConditionStatus.FALSE));
         attach(0);
         supervisors(SupervisorReport.State.WAITING, 0);
         cluster.run(100);

@@ -108,10 +108,12 @@ class SuspendedJobTest {
                 List.of(VICTIM_BURNS, declaredFailed(0, VerdictKind.UNREACHABLE)),
                 List.of(ALL_SAVE, declaredFailed(0, VerdictKind.APPLICATION_FAILED)),
                 List.of(
-                        e -> e.cluster.pods.computeIfPresent(uid(0), (uid, pod) -> TestingPod.like(pod)
-                                .ending(true)
-                                .evicted()
-                                .fact()),
+                        e -> e.cluster.pods.computeIfPresent(
+                                uid(0),
+                                (uid, pod) -> TestingPod.like(pod)
+                                        .ending(true)
+                                        .evicted()
+                                        .fact()),
                         ALL_SAVE),
                 List.of(deleted(0), deleted(1), ALL_SAVE, e -> e.cluster.run(4_990), e -> e.cluster.run(5_000)),
                 List.of(

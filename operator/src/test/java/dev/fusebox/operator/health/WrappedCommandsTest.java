@@ -70,8 +70,10 @@ class WrappedCommandsTest extends SupervisedGroupFixture {
         Optional<WrappedCommand> wrapped =
                 Optional.of(new WrappedCommand("app", Optional.of(new RankReport(needsRanks, false)), true));
         for (int number : numbers) {
-            change(number, pod -> pod.running(true)
-                    .command(new CommandFact(true, true, false, 0, Optional.empty(), wrapped, rules, false)));
+            change(
+                    number,
+                    pod -> pod.running(true)
+                            .command(new CommandFact(true, true, false, 0, Optional.empty(), wrapped, rules, false)));
         }
     }
 

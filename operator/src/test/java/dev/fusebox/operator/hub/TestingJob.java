@@ -273,7 +273,7 @@ final class TestingJob {
     private void deliver(String uid, OperatorMessage message) {
         messages++;
         if (message.hasFact() || message.hasRoster()) {
-            received.computeIfAbsent(uid, any -> new ArrayList<>()).add(message);
+            received.computeIfAbsent(uid, _ -> new ArrayList<>()).add(message);
         }
         if (message.hasRoster()) {
             acknowledge(uid, message.getRoster());

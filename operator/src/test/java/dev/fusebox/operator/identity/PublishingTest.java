@@ -57,9 +57,10 @@ class PublishingTest {
                 """);
         PublishingLoop loop = PublishingLoop.ofPlainTextNotice(client, () -> Map.of("shop", 1L), Clock.systemUTC());
         try (loop) {
-            await().atMost(DEADLINE).untilAsserted(() -> assertThat(
-                            Serialization.asJson(api.get(path).orElseThrow()))
-                    .contains("\"plain-text\""));
+            await().atMost(DEADLINE)
+                    .untilAsserted(
+                            () -> assertThat(Serialization.asJson(api.get(path).orElseThrow()))
+                                    .contains("\"plain-text\""));
         }
     }
 

@@ -79,8 +79,9 @@ public final class EmbeddedCluster implements AutoCloseable {
         ApiRequests.Reply reply =
                 requests.get(CRD).good() ? requests.patch(CRD, Patches.JSON_PATCH, replace) : requests.post(CRDS, crd);
         assertThat(reply.good()).as(reply.toString()).isTrue();
-        eventually("groups are served", () -> requests.get("/apis/fusebox.dev/v1alpha1/failuregroups")
-                .good());
+        eventually(
+                "groups are served",
+                () -> requests.get("/apis/fusebox.dev/v1alpha1/failuregroups").good());
     }
 
     /** Restarts the API server, which then has forgotten all earlier resource versions. */

@@ -107,8 +107,10 @@ class ReleasedStatusTest {
         FailureGroup group = convert(stored, FailureGroup.class);
         assertThat(group.unknownValues).isEmpty();
         Instant start = lastChange(stored).plusSeconds(30);
-        Hub hub = new Hub(new Grants(Set.of(), Set.of("job"), true, true), at(start, 0), effect -> assertThat(effect)
-                .isNotInstanceOf(HubEffect.Defect.class));
+        Hub hub = new Hub(
+                new Grants(Set.of(), Set.of("job"), true, true),
+                at(start, 0),
+                effect -> assertThat(effect).isNotInstanceOf(HubEffect.Defect.class));
         List<HubInput> inputs = new ArrayList<>(List.of(new HubInput.RoleChanged(true)));
         for (ObjectNode node : recording.objects(scenario, "nodes")) {
             inputs.add(new HubInput.NodeChanged(NodeReader.fact(convert(node, Node.class))));
@@ -149,7 +151,7 @@ class ReleasedStatusTest {
                     .flatMap(i -> leaves(path + "/" + i, node.get(i)));
         }
         return node.isValueNode()
-                ? Stream.of(path).filter(any -> !node.asText().isEmpty())
+                ? Stream.of(path).filter(_ -> !node.asText().isEmpty())
                 : node.propertyStream().flatMap(field -> leaves(path + "/" + field.getKey(), field.getValue()));
     }
 

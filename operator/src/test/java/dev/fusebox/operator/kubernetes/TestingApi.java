@@ -161,13 +161,12 @@ public final class TestingApi implements AutoCloseable {
                 Optional.ofNullable(exchange.getRequestURI().getRawQuery()).orElse(""), StandardCharsets.UTF_8);
         String method = exchange.getRequestMethod();
         boolean single = objects.containsKey(path) || method.equals("PUT");
-        String verb =
-                switch (method) {
-                    case "POST" -> "create";
-                    case "PUT" -> "update";
-                    case "PATCH" -> "patch";
-                    default -> query.contains("watch=true") ? "watch" : single ? "get" : "list";
-                };
+        String verb = switch (method) {
+            case "POST" -> "create";
+            case "PUT" -> "update";
+            case "PATCH" -> "patch";
+            default -> query.contains("watch=true") ? "watch" : single ? "get" : "list";
+        };
         String request = verb + " " + path;
         requests.add(request);
         Optional.ofNullable(meanwhile.remove(request)).ifPresent(Runnable::run);

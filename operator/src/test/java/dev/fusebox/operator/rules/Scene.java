@@ -269,7 +269,7 @@ final class Scene {
                 spec.policy(policy.policy()).spec(),
                 history,
                 pod.fact(),
-                Optional.of(nodeFact()).filter(any -> nodeKnown),
+                Optional.of(nodeFact()).filter(_ -> nodeKnown),
                 NOW,
                 members);
     }

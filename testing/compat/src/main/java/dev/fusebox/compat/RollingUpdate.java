@@ -127,8 +127,9 @@ record RollingUpdate(LoopbackGroup group, int members, Path before, Path after, 
     }
 
     private boolean othersLogged(LoopbackAgent one, String text) {
-        return group.running().stream().filter(agent -> agent != one).noneMatch(agent -> agent.logged(text)
-                .isEmpty());
+        return group.running().stream()
+                .filter(agent -> agent != one)
+                .noneMatch(agent -> agent.logged(text).isEmpty());
     }
 
     /** Returns the members' notices of this epoch's burn. */

@@ -61,18 +61,17 @@ record GroupViewBuilder(
     }
 
     static Contact contact(SubjectMonitor monitor, long nowNanos) {
-        Contact.Link link =
-                switch (monitor.reachability()) {
-                    case REACHABLE -> Contact.Link.DIRECT;
-                    case INDIRECT_ONLY -> Contact.Link.INDIRECT;
-                    case UNRESPONSIVE -> Contact.Link.UNRESPONSIVE;
-                    case SILENT ->
-                        switch (monitor.cause()) {
-                            case REFUSED -> Contact.Link.REFUSED;
-                            case STALLED -> Contact.Link.UNRESPONSIVE;
-                            case BAD_LINK, UNKNOWN -> Contact.Link.SILENT;
-                        };
+        Contact.Link link = switch (monitor.reachability()) {
+            case REACHABLE -> Contact.Link.DIRECT;
+            case INDIRECT_ONLY -> Contact.Link.INDIRECT;
+            case UNRESPONSIVE -> Contact.Link.UNRESPONSIVE;
+            case SILENT ->
+                switch (monitor.cause()) {
+                    case REFUSED -> Contact.Link.REFUSED;
+                    case STALLED -> Contact.Link.UNRESPONSIVE;
+                    case BAD_LINK, UNKNOWN -> Contact.Link.SILENT;
                 };
+        };
         return new Contact(link, Math.max(0, nowNanos - monitor.lastAliveNanos()));
     }
 

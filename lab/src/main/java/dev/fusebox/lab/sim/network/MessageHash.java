@@ -73,14 +73,13 @@ public final class MessageHash {
     }
 
     private static long evidence(Evidence evidence) {
-        long statement =
-                switch (evidence.statement()) {
-                    case Evidence.Vote vote -> vote.nonce();
-                    case Evidence.Vouch vouch -> 1L << 40;
-                    case Evidence.Withdrawal withdrawal -> 2L << 40;
-                    case Evidence.LossVote vote -> 3L << 40;
-                    case Evidence.LossWithdrawal withdrawal -> 4L << 40;
-                };
+        long statement = switch (evidence.statement()) {
+            case Evidence.Vote vote -> vote.nonce();
+            case Evidence.Vouch vouch -> 1L << 40;
+            case Evidence.Withdrawal withdrawal -> 2L << 40;
+            case Evidence.LossVote vote -> 3L << 40;
+            case Evidence.LossWithdrawal withdrawal -> 4L << 40;
+        };
         long who = text(evidence.observer().value()) ^ (text(evidence.subject().value()) << 20);
         return RandomStream.mix(who ^ evidence.sequence()) ^ evidence.incarnation() ^ statement;
     }

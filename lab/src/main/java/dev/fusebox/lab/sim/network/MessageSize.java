@@ -28,73 +28,59 @@ public final class MessageSize {
 
     /** Returns the size in bytes. */
     public static int of(Message message) {
-        int body =
-                switch (message) {
-                    case Message.Hello hello ->
-                        2
-                                + 2 * ID
-                                + 2
-                                + varint(hello.session().counter())
-                                + FIXED64
-                                + varint(hello.incarnation())
-                                + FIXED64;
-                    case Message.Heartbeat beat ->
-                        varint(beat.sequence())
-                                + varint(beat.incarnation())
-                                + (beat.localHealth() == 0 ? 0 : 2)
-                                + (beat.applicationFailed() ? 2 : 0)
-                                + FIXED64;
-                    case Message.EpochList list -> epochs(list);
-                    case Evidence evidence -> evidence(evidence);
-                    case Message.Reliable reliable ->
-                        varint(reliable.sequence()) + varint(reliable.floor()) + nested(payload(reliable.payload()));
-                    case Message.Ack ack -> varint(ack.sequence());
-                    case Message.ProbeQuery query ->
-                        2 * ID
-                                + FIXED64
-                                + epochs(query.epochs())
-                                + (query.suspectedIncarnation().isPresent() ? 2 : 0);
-                    case Message.ProbeReply reply -> reply(reply);
-                    case Message.HelpRequest request ->
-                        groupEpoch(request.groupEpoch())
-                                + ID
-                                + FIXED64
-                                + varint(request.roundMilliseconds())
-                                + (request.suspectedIncarnation().isPresent() ? 2 : 0);
-                    case Message.HelpResult result ->
-                        FIXED64
-                                + ID
-                                + 2
-                                + result.reply().map(r -> nested(reply(r))).orElse(0);
-                    case Message.WitnessRequest request ->
-                        groupEpoch(request.groupEpoch())
-                                + FIXED64
-                                + varint(request.revision())
-                                + varint(request.witnesses())
-                                + varint(request.heldMilliseconds());
-                    case Message.WitnessAnswer answer -> groupEpoch(answer.groupEpoch()) + FIXED64;
-                    case Message.PathBeat beat ->
-                        groupEpoch(beat.groupEpoch())
-                                + ID * beat.heartbeat().path().size();
-                    case Message.ProgressStatus status ->
-                        nested(groupEpoch(status.groupEpoch()))
-                                + ID
-                                + varint(status.sequence())
-                                + status.progress()
-                                        .hang()
-                                        .map(hang -> ID * hang.members().size() + text(hang.because()))
-                                        .orElse(0);
-                    case Message.ActivityReports reports ->
-                        groupEpoch(reports.groupEpoch())
-                                + reports.reports().stream()
-                                        .mapToInt(report -> ACTIVITY
-                                                * (1
-                                                        + report.ranks()
-                                                                .processes()
-                                                                .size()))
-                                        .sum();
-                    case Message.Gossip gossip -> groupEpoch(gossip.groupEpoch()) + table(gossip.table());
-                };
+        int body = switch (message) {
+            case Message.Hello hello ->
+                2 + 2 * ID + 2 + varint(hello.session().counter()) + FIXED64 + varint(hello.incarnation()) + FIXED64;
+            case Message.Heartbeat beat ->
+                varint(beat.sequence())
+                        + varint(beat.incarnation())
+                        + (beat.localHealth() == 0 ? 0 : 2)
+                        + (beat.applicationFailed() ? 2 : 0)
+                        + FIXED64;
+            case Message.EpochList list -> epochs(list);
+            case Evidence evidence -> evidence(evidence);
+            case Message.Reliable reliable ->
+                varint(reliable.sequence()) + varint(reliable.floor()) + nested(payload(reliable.payload()));
+            case Message.Ack ack -> varint(ack.sequence());
+            case Message.ProbeQuery query ->
+                2 * ID
+                        + FIXED64
+                        + epochs(query.epochs())
+                        + (query.suspectedIncarnation().isPresent() ? 2 : 0);
+            case Message.ProbeReply reply -> reply(reply);
+            case Message.HelpRequest request ->
+                groupEpoch(request.groupEpoch())
+                        + ID
+                        + FIXED64
+                        + varint(request.roundMilliseconds())
+                        + (request.suspectedIncarnation().isPresent() ? 2 : 0);
+            case Message.HelpResult result ->
+                FIXED64 + ID + 2 + result.reply().map(r -> nested(reply(r))).orElse(0);
+            case Message.WitnessRequest request ->
+                groupEpoch(request.groupEpoch())
+                        + FIXED64
+                        + varint(request.revision())
+                        + varint(request.witnesses())
+                        + varint(request.heldMilliseconds());
+            case Message.WitnessAnswer answer -> groupEpoch(answer.groupEpoch()) + FIXED64;
+            case Message.PathBeat beat ->
+                groupEpoch(beat.groupEpoch()) + ID * beat.heartbeat().path().size();
+            case Message.ProgressStatus status ->
+                nested(groupEpoch(status.groupEpoch()))
+                        + ID
+                        + varint(status.sequence())
+                        + status.progress()
+                                .hang()
+                                .map(hang -> ID * hang.members().size() + text(hang.because()))
+                                .orElse(0);
+            case Message.ActivityReports reports ->
+                groupEpoch(reports.groupEpoch())
+                        + reports.reports().stream()
+                                .mapToInt(report -> ACTIVITY
+                                        * (1 + report.ranks().processes().size()))
+                                .sum();
+            case Message.Gossip gossip -> groupEpoch(gossip.groupEpoch()) + table(gossip.table());
+        };
         return FRAMING + nested(body);
     }
 
@@ -123,14 +109,13 @@ public final class MessageSize {
     }
 
     private static int evidence(Evidence evidence) {
-        int statement =
-                switch (evidence.statement()) {
-                    case Evidence.Vote vote -> 2 + varint(vote.levelMilli()) + FIXED64;
-                    case Evidence.Vouch vouch -> ID;
-                    case Evidence.LossVote vote -> 2;
-                    case Evidence.Withdrawal withdrawal -> 0;
-                    case Evidence.LossWithdrawal withdrawal -> 0;
-                };
+        int statement = switch (evidence.statement()) {
+            case Evidence.Vote vote -> 2 + varint(vote.levelMilli()) + FIXED64;
+            case Evidence.Vouch vouch -> ID;
+            case Evidence.LossVote vote -> 2;
+            case Evidence.Withdrawal withdrawal -> 0;
+            case Evidence.LossWithdrawal withdrawal -> 0;
+        };
         return groupEpoch(evidence.groupEpoch())
                 + 2 * ID
                 + varint(evidence.sequence())

@@ -92,12 +92,11 @@ public final class RandomScenario {
 
     private NetworkSettings network() {
         boolean streams = random.nextInt(4) > 0;
-        double loss =
-                switch (random.nextInt(4)) {
-                    case 0 -> 0.01;
-                    case 1 -> random.nextInt(4) == 0 && !streams ? 0.1 : 0.02;
-                    default -> 0;
-                };
+        double loss = switch (random.nextInt(4)) {
+            case 0 -> 0.01;
+            case 1 -> random.nextInt(4) == 0 && !streams ? 0.1 : 0.02;
+            default -> 0;
+        };
         boolean wild = random.nextInt(4) == 0 && !streams;
         return new NetworkSettings(
                 MILLISECOND / 2 + random.upTo(5 * MILLISECOND),

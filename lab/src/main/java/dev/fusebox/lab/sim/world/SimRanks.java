@@ -100,8 +100,9 @@ final class SimRanks {
             if (pause.silent() && pause.forNanos() != Job.Pause.FOREVER) {
                 silence = Optional.of(pause);
             }
-            pause.members().forEach(member -> ranks.get(member * layout.perMember() + pause.process())
-                    .plan(pause, random));
+            pause.members()
+                    .forEach(member -> ranks.get(member * layout.perMember() + pause.process())
+                            .plan(pause, random));
         }
     }
 

@@ -34,8 +34,9 @@ class ProcessStallsTest {
         assertThat(spans).hasSizeBetween(fewest, most);
         assertThat(spans.stream().mapToLong(s -> s.endNanos() - s.startNanos()).sum() / MS)
                 .isBetween(shortest, longest);
-        assertThat(spans).allSatisfy(s -> assertThat((s.endNanos() - s.startNanos()) / MS)
-                .isBetween(0L, atMost));
+        assertThat(spans)
+                .allSatisfy(
+                        s -> assertThat((s.endNanos() - s.startNanos()) / MS).isBetween(0L, atMost));
     }
 
     @ParameterizedTest

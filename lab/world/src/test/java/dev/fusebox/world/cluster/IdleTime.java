@@ -91,8 +91,9 @@ public final class IdleTime {
                 && world.operators.running().stream().allMatch(Replica::rests)
                 && world.nodes.stream().noneMatch(SimNode::isOverdue)
                 && world.pods.stream().allMatch(IdleTime::rests)
-                && world.groups.stream().flatMap(group -> group.job.stream()).allMatch(job -> job.commands.stream()
-                        .allMatch(SimCommand::isUndisturbed));
+                && world.groups.stream()
+                        .flatMap(group -> group.job.stream())
+                        .allMatch(job -> job.commands.stream().allMatch(SimCommand::isUndisturbed));
     }
 
     /** Kubernetes will evict a live pod from a silent node, and a kubelet will end a terminating one. */

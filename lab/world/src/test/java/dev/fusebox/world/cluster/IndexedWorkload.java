@@ -89,7 +89,7 @@ public final class IndexedWorkload {
                 sum(place -> place.pod.isEmpty() && place.unscheduled.isEmpty() ? 1 : 0),
                 places.stream().mapToInt(place -> place.annotatedFailures).max().orElse(0));
         return rulesByCounts.computeIfAbsent(
-                counts, any -> LabelledWorkload.rules(group, policy, counts, scheduler.pinned));
+                counts, _ -> LabelledWorkload.rules(group, policy, counts, scheduler.pinned));
     }
 
     boolean lacksRoom() {

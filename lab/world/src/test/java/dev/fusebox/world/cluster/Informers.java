@@ -168,10 +168,12 @@ final class Informers {
     private void readRules(JsonNode pod) {
         world.groups.stream()
                 .filter(group -> group.name.equals(pod.path("namespace").asText()))
-                .forEach(group -> group.workload.map(IndexedWorkload::rules).ifPresent(rules -> Stream.concat(
-                                Stream.of(pod.path("uid").asText()),
-                                group.pods().stream().map(other -> other.name))
-                        .forEach(uid -> replica.submit(new HubInput.RulesRead(Map.of(uid, rules))))));
+                .forEach(group -> group.workload
+                        .map(IndexedWorkload::rules)
+                        .ifPresent(rules -> Stream.concat(
+                                        Stream.of(pod.path("uid").asText()),
+                                        group.pods().stream().map(other -> other.name))
+                                .forEach(uid -> replica.submit(new HubInput.RulesRead(Map.of(uid, rules))))));
     }
 
     void reconcileAll() {

@@ -267,7 +267,7 @@ public final class Program {
     Optional<Sight> sight(Rank rank) {
         return runs.stream().filter(run -> run.ranks.contains(rank)).findFirst().map(run -> {
             Optional<Rank> awaited =
-                    run.hung.or(() -> Optional.of(run.ranks.getFirst()).filter(any -> run.pauseSeconds > 0));
+                    run.hung.or(() -> Optional.of(run.ranks.getFirst()).filter(_ -> run.pauseSeconds > 0));
             return new Sight(run.blockedSeconds, !awaited.equals(Optional.of(rank)));
         });
     }

@@ -6,8 +6,9 @@ public final class ProgramProbes {
 
     /** Begins to report once a second, and returns what stops that. */
     public static Runnable watch(World world, SimJob job, Program program) {
-        return world.everySecond(
-                () -> job.commands.stream().filter(SimCommand::isUndisturbed).forEach(command -> program.sight(command)
+        return world.everySecond(() -> job.commands.stream()
+                .filter(SimCommand::isUndisturbed)
+                .forEach(command -> program.sight(command)
                         .ifPresent(sight -> command.pod
                                 .agent()
                                 .ifPresent(agent -> agent.sample(nanos -> WatchedRanks.sample(

@@ -58,16 +58,14 @@ final class ReplicaWorker implements ApiRequests, Orders {
     @Override
     public Reply send(String method, String path, String type, String body) {
         RequestFault fault = begin(method + " " + path);
-        Reply reply =
-                switch (fault) {
-                    case REQUEST_LOST -> Reply.NONE;
-                    case SERVER_ERROR -> new Reply(500, MissingNode.getInstance());
-                    case THROTTLED -> new Reply(429, MissingNode.getInstance());
-                    default ->
-                        replica.link.send(
-                                thread,
-                                () -> world.referee.byOperator(path, () -> world.api.send(method, path, type, body)));
-                };
+        Reply reply = switch (fault) {
+            case REQUEST_LOST -> Reply.NONE;
+            case SERVER_ERROR -> new Reply(500, MissingNode.getInstance());
+            case THROTTLED -> new Reply(429, MissingNode.getInstance());
+            default ->
+                replica.link.send(
+                        thread, () -> world.referee.byOperator(path, () -> world.api.send(method, path, type, body)));
+        };
         if (fault == RequestFault.STALE_READ && method.equals("GET") && reply.good()) {
             reply = new Reply(200, world.api.model.earlier(path).deepCopy());
         }

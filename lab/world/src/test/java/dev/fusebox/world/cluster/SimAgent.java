@@ -163,7 +163,7 @@ public final class SimAgent implements Hosts.Agent, PeerLinks {
      */
     void sense(List<Sample.Connection> connections, Optional<Double> requestAgeSeconds) {
         requestAgeSeconds
-                .filter(any -> lifecycle.readiness().needsClients())
+                .filter(_ -> lifecycle.readiness().needsClients())
                 .ifPresent(age -> lifecycle.readiness().clientSent(process.nowNanos() - World.nanos(age)));
         receive(new Input.ApplicationSampled(new Sample(
                 process.nowNanos(),

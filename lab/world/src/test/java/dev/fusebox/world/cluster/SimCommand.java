@@ -106,7 +106,7 @@ final class SimCommand implements Program.Rank {
             if (!terminated && !killed && !exited && (!stuck || (code != 0 && how.mayComeFromNode()))) {
                 crash = how;
                 finished = code == 0;
-                world.referee.replacements.filter(any -> !finished).ifPresent(referee -> referee.onCrash(pod, how));
+                world.referee.replacements.filter(_ -> !finished).ifPresent(referee -> referee.onCrash(pod, how));
                 world.log(this + (code == 0 ? " is done" : " fails: " + how));
                 parent.onProcessEnd(code, !stuck && job.random.nextBoolean());
             }
@@ -130,13 +130,12 @@ final class SimCommand implements Program.Rank {
         job.referee.onSigterm(this);
         int grace = job.settings.longestGraceSeconds();
         int kind = job.slowestPod.map(slowest -> slowest == pod ? 5 : 0).orElseGet(() -> job.random.nextInt(6));
-        double seconds =
-                switch (kind) {
-                    case 0 -> 0.01;
-                    case 1, 2, 3 -> job.random.nextDouble(grace);
-                    case 4 -> grace + job.random.nextDouble(job.settings.terminationGraceSeconds());
-                    default -> Double.POSITIVE_INFINITY;
-                };
+        double seconds = switch (kind) {
+            case 0 -> 0.01;
+            case 1, 2, 3 -> job.random.nextDouble(grace);
+            case 4 -> grace + job.random.nextDouble(job.settings.terminationGraceSeconds());
+            default -> Double.POSITIVE_INFINITY;
+        };
         seconds = job.unkillable.contains(pod) ? Double.POSITIVE_INFINITY : job.saveSeconds.orElse(seconds);
         world.log(this + " gets SIGTERM, and " + (Double.isFinite(seconds) ? "saves" : "ignores it"));
         saveBeganAt = world.now();

@@ -434,7 +434,7 @@ public final class SimPod {
                 + (unhealthyDevice ? ",'allocatedResourcesStatus':[{'resources':[{'health':'Unhealthy'}]}]" : "")
                 + ",'state':" + (application.runs() ? "{'running':{}}" : ended) + "}]"
                 + (group.workload.isPresent()
-                                && group.server.map(any -> group.hasAgents()).orElse(true)
+                                && group.server.map(_ -> group.hasAgents()).orElse(true)
                         ? agentStatus()
                         : "")
                 + "}";

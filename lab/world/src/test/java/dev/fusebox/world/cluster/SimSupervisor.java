@@ -160,8 +160,10 @@ final class SimSupervisor {
     private void awaitEpoch(Runnable again) {
         AgentClient.Route<Optional<SimLocalApi.Intact>> await =
                 (api, send) -> api.await(nextEpoch, AWAIT_SECONDS, send);
-        client.request(await, AWAIT_SECONDS + TIMEOUT_SECONDS, answer -> answer.flatMap(intact -> intact)
-                .ifPresentOrElse(intact -> onIntact(intact, again), again));
+        client.request(
+                await,
+                AWAIT_SECONDS + TIMEOUT_SECONDS,
+                answer -> answer.flatMap(intact -> intact).ifPresentOrElse(intact -> onIntact(intact, again), again));
     }
 
     private void onIntact(SimLocalApi.Intact intact, Runnable again) {
@@ -179,8 +181,9 @@ final class SimSupervisor {
         }
         SupervisorState running = state(State.RUNNING, epoch);
         client.call(
-                api -> new Answer(api.report(caller, running), api.advice()), TIMEOUT_SECONDS, answer -> answer.filter(
-                                first -> first.renewal.intact() || first.renewal.timeoutMilliseconds() == 0)
+                api -> new Answer(api.report(caller, running), api.advice()),
+                TIMEOUT_SECONDS,
+                answer -> answer.filter(first -> first.renewal.intact() || first.renewal.timeoutMilliseconds() == 0)
                         .ifPresentOrElse(first -> start(intact.ranks(), first), again));
     }
 
@@ -189,7 +192,7 @@ final class SimSupervisor {
             return;
         }
         if (!failures.settle(
-                pod.name, Optional.of(pod.blame).filter(any -> job.labelled), leavesCountToOperator(first.advice))) {
+                pod.name, Optional.of(pod.blame).filter(_ -> job.labelled), leavesCountToOperator(first.advice))) {
             exit("gives up");
             return;
         }

@@ -99,8 +99,10 @@ record ServiceFault(int second, Kind kind, int member, int amount) {
         if (service.spec.isStatefulSet()) {
             return live.stream().filter(pod -> pod.index == index).findFirst();
         }
-        return live.stream().filter(pod -> pod.index >= index).findFirst().or(() -> live.stream()
-                .findFirst());
+        return live.stream()
+                .filter(pod -> pod.index >= index)
+                .findFirst()
+                .or(() -> live.stream().findFirst());
     }
 
     private static void onServer(Optional<ServicePod> target, Consumer<Server> fault) {
@@ -131,9 +133,11 @@ record ServiceFault(int second, Kind kind, int member, int amount) {
         node.heldByPerson = true;
         node.setUnschedulable(true);
         for (int after = 0; after < amount; after += EVICTION_RETRY_SECONDS) {
-            service.world.after(after, () -> service.pods().stream()
-                    .filter(pod -> pod.node == node && !pod.isDeleted())
-                    .forEach(service::tryEviction));
+            service.world.after(
+                    after,
+                    () -> service.pods().stream()
+                            .filter(pod -> pod.node == node && !pod.isDeleted())
+                            .forEach(service::tryEviction));
         }
         service.world.after(amount, () -> {
             node.heldByPerson = false;

@@ -47,7 +47,7 @@ final class ServiceRun implements AutoCloseable {
 
     private void inject(ServiceFault fault) {
         fault.target(service)
-                .filter(any -> fault.kind() == ServiceFault.Kind.HANG)
+                .filter(_ -> fault.kind() == ServiceFault.Kind.HANG)
                 .ifPresent(pod -> {
                     boolean hung = pod.main.server().filter(Server::hangs).isPresent();
                     hangs.put(

@@ -101,7 +101,7 @@ record Story(int seed, ServiceSpec spec, List<ServiceFault> faults) {
         return faults.stream()
                 .filter(fault -> fault.kind() == Kind.CRASH || fault.kind() == Kind.DRAIN)
                 .findFirst()
-                .filter(any -> random.nextInt(3) == 0)
+                .filter(_ -> random.nextInt(3) == 0)
                 .map(away -> new ServiceFault(
                         away.second() + random.nextInt(1, 20), Kind.SLOW, away.member() + 1, random.nextInt(50, 400)));
     }
@@ -139,14 +139,13 @@ record Story(int seed, ServiceSpec spec, List<ServiceFault> faults) {
         if (spec.start().initSeconds() > 0 && random.nextInt(40) == 0) {
             kind = Kind.HANG_IN_INIT;
         }
-        int amount =
-                switch (kind) {
-                    case SLOW -> random.nextInt(3) == 0 ? 0 : random.nextInt(5, 300);
-                    case LOSE_NODE -> random.nextInt(3) == 0 ? 0 : random.nextInt(30, 500);
-                    case DRAIN -> random.nextInt(30, 300);
-                    case SCALE -> pick(random, 0, 1, 1, 3, 3, 5, 5);
-                    default -> 0;
-                };
+        int amount = switch (kind) {
+            case SLOW -> random.nextInt(3) == 0 ? 0 : random.nextInt(5, 300);
+            case LOSE_NODE -> random.nextInt(3) == 0 ? 0 : random.nextInt(30, 500);
+            case DRAIN -> random.nextInt(30, 300);
+            case SCALE -> pick(random, 0, 1, 1, 3, 3, 5, 5);
+            default -> 0;
+        };
         return new ServiceFault(second, kind, random.nextInt(15), amount);
     }
 

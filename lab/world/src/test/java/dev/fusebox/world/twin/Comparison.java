@@ -61,18 +61,17 @@ record Comparison(
                 Side ours = new Side(plot, Optional.of(profile), skips)) {
             twin.begin();
             ours.begin();
-            Comparison result =
-                    switch (twin.runUntil(() -> twin.now() > HOUR + LADDER_STEPS * attemptSeconds(plot))) {
-                        case COMPLETED -> againstCompleted(plot, ours, twin);
-                        case FAILED -> againstFailed(plot, ours, twin);
-                        case OPEN ->
-                            withoutRival(
-                                    plot,
-                                    ours,
-                                    twin,
-                                    ours.runUntil(() -> ours.now()
-                                            > plot.calmAt() + Program.TIMEOUT_SECONDS + ladderSeconds(plot)));
-                    };
+            Comparison result = switch (twin.runUntil(() -> twin.now() > HOUR + LADDER_STEPS * attemptSeconds(plot))) {
+                case COMPLETED -> againstCompleted(plot, ours, twin);
+                case FAILED -> againstFailed(plot, ours, twin);
+                case OPEN ->
+                    withoutRival(
+                            plot,
+                            ours,
+                            twin,
+                            ours.runUntil(
+                                    () -> ours.now() > plot.calmAt() + Program.TIMEOUT_SECONDS + ladderSeconds(plot)));
+            };
             timelines.accept(
                     result + "\nWithout Fusebox:" + twin.world.timeline() + "With Fusebox:" + ours.world.timeline());
             return result;
@@ -167,7 +166,7 @@ record Comparison(
         int allowed = Math.max(twin.program.starts(), 1 + ours.workload.createdPods() - plot.pods());
         return Optional.of("the program has started " + ours.program.starts()
                         + " times, although its workload allows no retry")
-                .filter(any -> !plot.manifest().allowsRetry() && ours.program.starts() > allowed);
+                .filter(_ -> !plot.manifest().allowsRetry() && ours.program.starts() > allowed);
     }
 
     /** Returns how much longer a run goes on, so that a recovery can take all its steps. */

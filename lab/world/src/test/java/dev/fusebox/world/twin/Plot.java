@@ -84,7 +84,7 @@ record Plot(int seed, Manifest manifest, int pods, Cluster cluster, Code code, L
         List<Event> events =
                 plot.events.stream().map(event -> widen(random, event)).toList();
         return Optional.of(new Plot(seed, plot.manifest, plot.pods, plot.cluster, plot.code, events))
-                .filter(any -> events.stream().anyMatch(event -> event.fault.isOfFusebox()));
+                .filter(_ -> events.stream().anyMatch(event -> event.fault.isOfFusebox()));
     }
 
     private static Event widen(SplittableRandom random, Event event) {

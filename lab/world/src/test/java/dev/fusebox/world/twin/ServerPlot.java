@@ -24,12 +24,11 @@ record ServerPlot(int seed, ServerSpec spec, List<Event> events) {
     record Event(ServerFault fault, Reach reach, int replica, int index, int at, int seconds) {
         @Override
         public String toString() {
-            String where =
-                    switch (reach) {
-                        case ONE_POD -> " at " + replica + "/" + index;
-                        case EACH_REPLICA -> " at each " + index;
-                        case ALL_PODS -> " at all";
-                    };
+            String where = switch (reach) {
+                case ONE_POD -> " at " + replica + "/" + index;
+                case EACH_REPLICA -> " at each " + index;
+                case ALL_PODS -> " at all";
+            };
             return fault + (fault.hitsOperator() ? "" : where) + " from " + at
                     + (fault.lasts() ? " for " + seconds : "");
         }
@@ -64,16 +63,15 @@ record ServerPlot(int seed, ServerSpec spec, List<Event> events) {
     private static Event event(SplittableRandom random, ServerFault fault, ServerSpec spec) {
         Reach reach =
                 fault.isOfFusebox() && !fault.hitsOperator() ? pick(random, List.of(Reach.values())) : Reach.ONE_POD;
-        List<Integer> limits =
-                switch (fault) {
-                    case AGENT_STOPPED ->
-                        reach == Reach.ONE_POD
-                                ? List.of(LONGEST_STALL_OF_ALL_SECONDS, 90)
-                                : List.of(LONGEST_STALL_OF_ALL_SECONDS);
-                    case NODE_WITHOUT_OPERATOR, OPERATORS_DOWN -> List.of(60, 300, 900);
-                    case FROZEN, CUT_OFF -> List.of(15, 60, 200);
-                    default -> List.of(15, 60);
-                };
+        List<Integer> limits = switch (fault) {
+            case AGENT_STOPPED ->
+                reach == Reach.ONE_POD
+                        ? List.of(LONGEST_STALL_OF_ALL_SECONDS, 90)
+                        : List.of(LONGEST_STALL_OF_ALL_SECONDS);
+            case NODE_WITHOUT_OPERATOR, OPERATORS_DOWN -> List.of(60, 300, 900);
+            case FROZEN, CUT_OFF -> List.of(15, 60, 200);
+            default -> List.of(15, 60);
+        };
         return new Event(
                 fault,
                 reach,

@@ -72,13 +72,14 @@ final class Side implements AutoCloseable {
             ours.job.statesRanksUnder = Optional.of(name);
             return ours;
         });
-        workload = job.map(ours -> ours.workload).orElseGet(() -> new BareJob(
-                        world,
-                        plot.shape(),
-                        plot.manifest().policy,
-                        program,
-                        plot.code().saveSeconds())
-                .workload);
+        workload = job.map(ours -> ours.workload)
+                .orElseGet(() -> new BareJob(
+                                world,
+                                plot.shape(),
+                                plot.manifest().policy,
+                                program,
+                                plot.code().saveSeconds())
+                        .workload);
         idle = new IdleTime(world, () -> skipsIdleTime && program.rests());
         excuses = job.map(ours -> new Excuses(world, ours, program));
     }

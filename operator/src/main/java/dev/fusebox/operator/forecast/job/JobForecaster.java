@@ -199,7 +199,7 @@ public record JobForecaster(GroupSpec spec, GroupSetUp setUp, Rehearsal rules, O
                             setUp.wrapping() == Wrapping.ALL
                                     ? "Fusebox replaces the pod, and the job runs again by itself."
                                     : "Fusebox replaces the pod. The other programs must take it in by themselves.")
-                    .unless(tiedToNode().filter(any -> lostNode));
+                    .unless(tiedToNode().filter(_ -> lostNode));
         }
         if (spec.fate() == Fate.NONE) {
             return NO_BURN;
@@ -281,7 +281,7 @@ public record JobForecaster(GroupSpec spec, GroupSetUp setUp, Rehearsal rules, O
                     "The pod cannot move, and the job goes back to its controller.",
                     setUp.evictions()
                             .refusal()
-                            .map(any -> Suggestions.RELAX_BUDGET)
+                            .map(_ -> Suggestions.RELAX_BUDGET)
                             .orElse(recovery.keepsLostPod() ? Suggestions.ALLOW_EVICTIONS : Suggestions.SELECT_POOL));
             return (recovery.leavesBadNode(setUp.evictions()) ? moved() : stays)
                     .of(Fault.BAD_NODE, "at the second failure");
@@ -409,7 +409,7 @@ public record JobForecaster(GroupSpec spec, GroupSetUp setUp, Rehearsal rules, O
         boolean evicts =
                 scene == Scene.SURVIVOR || spec.remediation().podAction() != RemediationPolicy.PodAction.DELETE;
         return rules.againstPodAction(scene)
-                .or(() -> setUp.evictions().obstacle().filter(any -> evicts));
+                .or(() -> setUp.evictions().obstacle().filter(_ -> evicts));
     }
 
     /**

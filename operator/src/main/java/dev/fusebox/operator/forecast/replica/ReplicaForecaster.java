@@ -24,17 +24,16 @@ public record ReplicaForecaster(JobForecaster job, GroupSpec spec, GroupSetUp se
 
     public Forecast of(Fault fault) {
         Forecast asJob = job.of(fault);
-        Optional<Consequence> notified =
-                switch (fault) {
-                    case CRASH, DRAIN ->
-                        Optional.of(new Consequence(
-                                Outcome.NOTIFY,
-                                "The replica leaves its Service. The rest is up to the pod's controller.",
-                                asJob.improve()));
-                    case FROZEN_POD -> Optional.of(frozenPod());
-                    case LOST_NODE -> Optional.of(lostNode());
-                    case HANG, BAD_NODE -> Optional.empty();
-                };
+        Optional<Consequence> notified = switch (fault) {
+            case CRASH, DRAIN ->
+                Optional.of(new Consequence(
+                        Outcome.NOTIFY,
+                        "The replica leaves its Service. The rest is up to the pod's controller.",
+                        asJob.improve()));
+            case FROZEN_POD -> Optional.of(frozenPod());
+            case LOST_NODE -> Optional.of(lostNode());
+            case HANG, BAD_NODE -> Optional.empty();
+        };
         return notified.filter(own ->
                         asJob.outcome() == Outcome.NOTIFY || (fault == Fault.LOST_NODE && replaces(Scene.LOST_NODE)))
                 .map(own -> own.of(fault, asJob.noticed()))
@@ -51,7 +50,7 @@ public record ReplicaForecaster(JobForecaster job, GroupSpec spec, GroupSetUp se
     /** No agent can make a pod unready whose kubelet is gone, so only the mark takes a lost leader out early. */
     private Consequence lostNode() {
         Optional<String> marked = Optional.of(" A lost leader leaves it at once.")
-                .filter(any -> job.rules().marks(Scene.LOST_NODE));
+                .filter(_ -> job.rules().marks(Scene.LOST_NODE));
         if (!replaces(Scene.LOST_NODE)) {
             return new Consequence(
                     Outcome.WAIT,

@@ -115,8 +115,8 @@ public record ServiceRepairs(GroupSpec spec, GroupSetUp setUp, Rehearsal rules) 
         if (policy.nodeAction() != NodeAction.NONE) {
             asked.put(
                     "nodeAction " + Reason.camelCase(policy.nodeAction().name()),
-                    rules.againstNodeAction(Scene.LOST_NODE).filter(any -> rules.againstNodeAction(Scene.BAD_NODE)
-                            .isPresent()));
+                    rules.againstNodeAction(Scene.LOST_NODE)
+                            .filter(_ -> rules.againstNodeAction(Scene.BAD_NODE).isPresent()));
         }
         if (spec.fate() == Fate.RESTART_PODS) {
             asked.put("fate RestartPods", againstPodAction(Scene.SURVIVOR));
@@ -141,12 +141,12 @@ public record ServiceRepairs(GroupSpec spec, GroupSetUp setUp, Rehearsal rules) 
         if (onlyMarks()) {
             boolean marksAfterCheck = spec.application().isPresent()
                     && rules.againstMark(Scene.FAILED_APPLICATION).isEmpty();
-            return rules.againstMark(Scene.LOST_NODE).filter(any -> !marksAfterCheck);
+            return rules.againstMark(Scene.LOST_NODE).filter(_ -> !marksAfterCheck);
         }
         boolean afterCheck = spec.application().isPresent()
                 && againstPodAction(Scene.FAILED_APPLICATION).isEmpty();
         boolean afterLoss = againstPodAction(Scene.LOST_NODE).isEmpty();
-        return againstPodAction(Scene.FAULT_SEEN_BY_KUBELET).filter(any -> !afterCheck && !afterLoss);
+        return againstPodAction(Scene.FAULT_SEEN_BY_KUBELET).filter(_ -> !afterCheck && !afterLoss);
     }
 
     /** Puts the mark before {@code repair}, if the rules allow it. A single pod is the last endpoint of its Services. */
@@ -204,13 +204,12 @@ public record ServiceRepairs(GroupSpec spec, GroupSetUp setUp, Rehearsal rules) 
         }
         Optional<Reason> obstacle = rules.againstNodeAction(scene);
         Optional<Consequence> both = withheld("nodeAction and podAction", obstacle)
-                .filter(any -> policy().podAction() != PodAction.NONE && obstacle.equals(againstPodAction(scene)));
-        String action =
-                switch (policy().nodeAction()) {
-                    case CORDON -> "Fusebox cordons the node.";
-                    case TAINT -> "Fusebox taints the node.";
-                    default -> "Fusebox has the node fenced.";
-                };
+                .filter(_ -> policy().podAction() != PodAction.NONE && obstacle.equals(againstPodAction(scene)));
+        String action = switch (policy().nodeAction()) {
+            case CORDON -> "Fusebox cordons the node.";
+            case TAINT -> "Fusebox taints the node.";
+            default -> "Fusebox has the node fenced.";
+        };
         return both.orElseGet(() -> withheld("nodeAction", obstacle)
                 .orElse(new Consequence(Outcome.REPORT, action))
                 .then(onPod));
@@ -222,7 +221,7 @@ public record ServiceRepairs(GroupSpec spec, GroupSetUp setUp, Rehearsal rules) 
                         Outcome.REPORT, "The rule " + rule.text() + " blocks " + field + ".", sentence(rule)))
                 .or(() -> Optional.of(new Consequence(
                                 Outcome.REPORT, "Mode DryRun only reports " + field + ".", Suggestions.ENFORCE))
-                        .filter(any -> policy().mode() == Mode.DRY_RUN));
+                        .filter(_ -> policy().mode() == Mode.DRY_RUN));
     }
 
     private boolean actsOnNode(Scene scene) {
@@ -235,7 +234,7 @@ public record ServiceRepairs(GroupSpec spec, GroupSetUp setUp, Rehearsal rules) 
      */
     private Optional<Reason> againstPodAction(Scene scene) {
         return rules.againstPodAction(scene)
-                .or(() -> setUp.evictions().obstacle().filter(any -> rules.podAction(scene) == Action.Kind.EVICT));
+                .or(() -> setUp.evictions().obstacle().filter(_ -> rules.podAction(scene) == Action.Kind.EVICT));
     }
 
     private RemediationPolicy policy() {

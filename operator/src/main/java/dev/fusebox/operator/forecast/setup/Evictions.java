@@ -69,7 +69,7 @@ public record Evictions(Optional<WorkloadGap> refusal, Optional<Consequence> unc
 
     /** Returns the refusal in the form in which the rules for repairs name an obstacle. */
     public Optional<Reason> obstacle() {
-        return refusal.map(any -> Reason.PDB_BLOCKED);
+        return refusal.map(_ -> Reason.PDB_BLOCKED);
     }
 
     private static Evictions refused(String why) {

@@ -156,14 +156,13 @@ public final class AgentNotifier {
         EpochMembers members = epoch.members();
         members.allow(epoch.spec(), now.pods().withoutRestart(isExcludedNode));
         members.chooseHardLease();
-        boolean needsRoster =
-                switch (epoch.fuse()) {
-                    case FORMING, INTACT -> true;
-                    // When an epoch ends, agents may restart their pods' containers, if their roster allows it. When it
-                    // ended only because a member completed its work, they get one more roster, which forbids that.
-                    case BURNT -> members.spared();
-                    case NONE -> false;
-                };
+        boolean needsRoster = switch (epoch.fuse()) {
+            case FORMING, INTACT -> true;
+            // When an epoch ends, agents may restart their pods' containers, if their roster allows it. When it
+            // ended only because a member completed its work, they get one more roster, which forbids that.
+            case BURNT -> members.spared();
+            case NONE -> false;
+        };
         // A new leader first learns the members from the agents. An epoch is stored in the status before it is sent, so
         // that two leaders cannot each start a part of the group. When the write is slow, and the pods outside the
         // epoch are too few to form another, the epoch is sent without waiting.

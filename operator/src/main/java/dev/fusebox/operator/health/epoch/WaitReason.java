@@ -151,13 +151,12 @@ public final class WaitReason {
      * pod waits for the rest of its group.
      */
     private static RemediationView.Stall oneByOne(PodFact first) {
-        String remedy =
-                switch (first.owner().kind()) {
-                    case "StatefulSet" -> "recreate the StatefulSet with podManagementPolicy Parallel";
-                    case "LeaderWorkerSet" -> "set startupPolicy to LeaderCreated instead of LeaderReady";
-                    case "JobSet" -> "remove dependsOn and the startupPolicy InOrder between the group's jobs";
-                    default -> "let it create all pods at once";
-                };
+        String remedy = switch (first.owner().kind()) {
+            case "StatefulSet" -> "recreate the StatefulSet with podManagementPolicy Parallel";
+            case "LeaderWorkerSet" -> "set startupPolicy to LeaderCreated instead of LeaderReady";
+            case "JobSet" -> "remove dependsOn and the startupPolicy InOrder between the group's jobs";
+            default -> "let it create all pods at once";
+        };
         return new RemediationView.Stall(
                 RemediationView.Stall.Kind.MEMBERS_CANNOT_START,
                 first.owner().kind() + " " + first.owner().name() + " seems to start its pods one by one, and "

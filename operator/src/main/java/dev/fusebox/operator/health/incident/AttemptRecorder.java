@@ -72,7 +72,7 @@ public final class AttemptRecorder {
         // The time in which the members connect to each other does not count, so the start moves on while the epoch
         // forms. When another leader began the epoch, the start is unknown.
         if (epoch.isInherited() || epoch.fuse() == Fuse.FORMING) {
-            startedNanos = Optional.of(now.nowNanos()).filter(any -> !epoch.isInherited());
+            startedNanos = Optional.of(now.nowNanos()).filter(_ -> !epoch.isInherited());
         }
         return incidents
                 .ofThisRun()
@@ -109,7 +109,7 @@ public final class AttemptRecorder {
                             .toList());
             return attempts;
         }
-        Optional<ProgramFailure> failure = ProgramFailure.of(incident).filter(any -> !incident.withdrawn);
+        Optional<ProgramFailure> failure = ProgramFailure.of(incident).filter(_ -> !incident.withdrawn);
         suspects = suspectsOf(incident, failure, now);
         Optional<CommandError> error = incident.countedError.map(FirstError::getError);
         Attempt.Run run = new Attempt.Run(

@@ -199,9 +199,10 @@ final class CauseRule {
                         .filter(other -> named.beganNanos() - other.beganNanos() >= DYING_NANOS)
                         .isEmpty())
                 .map(this::ofCommand)
-                .or(() -> first(CommandReport::isFatal).map(failed -> rival(failed)
-                        .map(other -> unclear(failed, true, Optional.of(other)))
-                        .orElseGet(() -> ofCommand(failed))));
+                .or(() -> first(CommandReport::isFatal)
+                        .map(failed -> rival(failed)
+                                .map(other -> unclear(failed, true, Optional.of(other)))
+                                .orElseGet(() -> ofCommand(failed))));
     }
 
     /**
@@ -283,10 +284,12 @@ final class CauseRule {
     private static Optional<Member> lostPeer(List<CommandReport> reports, Collection<Member> members) {
         Map<String, List<Member>> byAddress = members.stream().collect(Collectors.groupingBy(Member::address));
         Map<String, Member> peers = new HashMap<>();
-        reports.stream().filter(report -> report.symptom() == Symptom.LOST_PEER).forEach(report -> report.peerAddress()
-                .map(byAddress::get)
-                .filter(pods -> pods.size() == 1)
-                .ifPresent(pods -> peers.put(report.uid(), pods.getFirst())));
+        reports.stream()
+                .filter(report -> report.symptom() == Symptom.LOST_PEER)
+                .forEach(report -> report.peerAddress()
+                        .map(byAddress::get)
+                        .filter(pods -> pods.size() == 1)
+                        .ifPresent(pods -> peers.put(report.uid(), pods.getFirst())));
         return reports.stream()
                 .flatMap(
                         report -> Stream.ofNullable(peers.get(report.uid())).map(peer -> Map.entry(report.uid(), peer)))

@@ -22,13 +22,12 @@ record CauseText(EpochEvidence known) {
 
     /** Describes the cause that the agents have reported for a burn. */
     String of(Cause burn) {
-        String word =
-                switch (burn.getKind()) {
-                    case VERDICT -> Case.word(burn.getVerdict());
-                    case SIGNAL, NOT_FORMED, EPOCH_LOST, TOMBSTONE ->
-                        Reason.camelCase(burn.getKind().name());
-                    case CAUSE_UNSPECIFIED, UNRECOGNIZED -> "Unknown";
-                };
+        String word = switch (burn.getKind()) {
+            case VERDICT -> Case.word(burn.getVerdict());
+            case SIGNAL, NOT_FORMED, EPOCH_LOST, TOMBSTONE ->
+                Reason.camelCase(burn.getKind().name());
+            case CAUSE_UNSPECIFIED, UNRECOGNIZED -> "Unknown";
+        };
         return text(word, burn.getSubjectsList(), burn.getDetail());
     }
 
@@ -55,13 +54,12 @@ record CauseText(EpochEvidence known) {
     }
 
     private String of(PodLoss loss) {
-        String what =
-                switch (loss.kind()) {
-                    case DELETED -> "its pod was deleted";
-                    case EVICTED -> "its pod was evicted";
-                    case FAILED -> "its pod failed: " + loss.failure();
-                    case DECLARED_FAILED -> "it was declared failed";
-                };
+        String what = switch (loss.kind()) {
+            case DELETED -> "its pod was deleted";
+            case EVICTED -> "its pod was evicted";
+            case FAILED -> "its pod failed: " + loss.failure();
+            case DECLARED_FAILED -> "it was declared failed";
+        };
         return text(Case.word(loss.verdict()), List.of(loss.uid()), what + ", and other commands failed with it");
     }
 

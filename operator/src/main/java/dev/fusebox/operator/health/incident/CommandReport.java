@@ -69,13 +69,12 @@ record CommandReport(
      */
     String describe() {
         int code = failure.getError().getExitCode();
-        String what =
-                switch (symptom) {
-                    case KILLED -> "had a process killed by a signal";
-                    case PRINTED -> "printed earlier";
-                    case LOST_PEER -> "lost a peer";
-                    default -> code == 0 ? "had a process fail" : "ended with exit code " + code;
-                };
+        String what = switch (symptom) {
+            case KILLED -> "had a process killed by a signal";
+            case PRINTED -> "printed earlier";
+            case LOST_PEER -> "lost a peer";
+            default -> code == 0 ? "had a process fail" : "ended with exit code " + code;
+        };
         String error = headline.replaceAll("\\[/[^\\]]*\\] ", "");
         error = error.length() <= 80 ? error : error.substring(0, 77) + "...";
         return what + (error.isEmpty() || symptom == Symptom.KILLED ? "" : ": " + error);

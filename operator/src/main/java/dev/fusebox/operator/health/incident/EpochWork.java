@@ -117,7 +117,7 @@ final class EpochWork {
         // So the longer of that duration and the time since the last progress (the idle time) counts.
         long millis = Math.max(latest.getHangMilliseconds(), latest.getIdleMilliseconds());
         return ReportedValues.before(latestNanos, Math.min(millis, MAX_HANG_MILLIS))
-                .filter(unused -> ProgressTracker.showsHang(latest));
+                .filter(_ -> ProgressTracker.showsHang(latest));
     }
 
     /** If the job seems to be making no progress now, returns when it last made any. */
@@ -138,6 +138,6 @@ final class EpochWork {
      */
     Optional<Long> lastProgressNanos() {
         return ReportedValues.before(latestNanos, latest.getIdleMilliseconds())
-                .filter(unused -> resumptionSign() == TimeLost.End.PROGRESS);
+                .filter(_ -> resumptionSign() == TimeLost.End.PROGRESS);
     }
 }

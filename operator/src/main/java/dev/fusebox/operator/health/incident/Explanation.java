@@ -53,7 +53,7 @@ record Explanation(
         revised = revised.or(() -> ofEndedPod(burn, known)
                 .or(() -> ofLinkInPair(burn, known))
                 .or(() -> ofSilentPeerInPair(burn, known))
-                .filter(any -> finding.isEmpty()));
+                .filter(_ -> finding.isEmpty()));
         Cause cause = revised.orElse(burn);
         FailureKind how = command.filter(failed -> !unclear)
                 .map(failed -> failed.symptom() == Symptom.KILLED ? FailureKind.KILLED : FailureKind.CRASHED)

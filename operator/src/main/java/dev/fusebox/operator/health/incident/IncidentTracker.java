@@ -359,13 +359,16 @@ public final class IncidentTracker {
      * @param usesUpRestarts false if no supervisor shall count the failure against its {@code --restarts}
      */
     public Optional<Blame> blame(boolean usesUpRestarts) {
-        return ofThisRun().flatMap(incident -> incident.explanation.finding().map(found -> Blame.newBuilder()
-                .setEpoch(incident.epoch)
-                .setCause(incident.text())
-                .addAllCharged(usesUpRestarts ? found.atFault() : List.of())
-                .setUnsettled(usesUpRestarts && !found.settled())
-                .setUnclear(found.kind() == Finding.Kind.UNCLEAR)
-                .build()));
+        return ofThisRun()
+                .flatMap(incident -> incident.explanation
+                        .finding()
+                        .map(found -> Blame.newBuilder()
+                                .setEpoch(incident.epoch)
+                                .setCause(incident.text())
+                                .addAllCharged(usesUpRestarts ? found.atFault() : List.of())
+                                .setUnsettled(usesUpRestarts && !found.settled())
+                                .setUnclear(found.kind() == Finding.Kind.UNCLEAR)
+                                .build()));
     }
 
     /**
@@ -425,6 +428,6 @@ public final class IncidentTracker {
     }
 
     private EpochEvidence evidenceOf(long number) {
-        return evidence.computeIfAbsent(number, unused -> new EpochEvidence());
+        return evidence.computeIfAbsent(number, _ -> new EpochEvidence());
     }
 }

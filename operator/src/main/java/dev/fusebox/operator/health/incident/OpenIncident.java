@@ -154,7 +154,7 @@ final class OpenIncident {
     void countError(Attempts attempts) {
         explanation
                 .finding()
-                .filter(any -> stored.flatMap(Incident::firstError).isEmpty())
+                .filter(_ -> stored.flatMap(Incident::firstError).isEmpty())
                 .ifPresent(found -> {
                     countedError = found.error().map(report -> FirstErrors.count(epoch, report, attempts));
                     // When the error has repeated too often, even a victim's error becomes the first error, because

@@ -60,7 +60,7 @@ public record RecoveryRecorder(
     private void addFirstProgress(OpenIncident incident) {
         TimeLostTracker timeLost = incidents.timeLost();
         timeLost.awaitsProgressSince()
-                .flatMap(unused -> timeLost.work(epoch.number()).firstProgressNanos())
+                .flatMap(_ -> timeLost.work(epoch.number()).firstProgressNanos())
                 .ifPresent(nanos -> incident.timeline.set(TimelineEvent.FIRST_PROGRESS, nanos));
         // When the operator hears of the job's progress before it hears that the epoch is intact (all members have
         // joined) or that the commands run, those stages are moved back, because they must have come first.

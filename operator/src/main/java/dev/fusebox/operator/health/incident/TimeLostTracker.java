@@ -201,12 +201,11 @@ public final class TimeLostTracker {
     }
 
     private void endIfResumed(Interruption ongoing, EpochWork next, int members, Evaluation now) {
-        Optional<Long> resumed =
-                switch (ongoing.awaits()) {
-                    case STEP -> next.firstStepNanos();
-                    case PROGRESS -> next.firstProgressNanos();
-                    case INTACT_EPOCH -> Optional.of(now.nowNanos());
-                };
+        Optional<Long> resumed = switch (ongoing.awaits()) {
+            case STEP -> next.firstStepNanos();
+            case PROGRESS -> next.firstProgressNanos();
+            case INTACT_EPOCH -> Optional.of(now.nowNanos());
+        };
         if (resumed.isPresent()) {
             end(ongoing, members, resumed.get(), now);
         } else if (ongoing.awaits() == End.PROGRESS) {

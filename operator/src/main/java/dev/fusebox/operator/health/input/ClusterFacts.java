@@ -63,7 +63,7 @@ public final class ClusterFacts {
         CommandFact ruled = read.command().with(known.command().rules());
         CommandFact command = known.command()
                 .wrapped()
-                .filter(any -> ruled.wrapped().flatMap(WrappedCommand::report).isEmpty())
+                .filter(_ -> ruled.wrapped().flatMap(WrappedCommand::report).isEmpty())
                 .flatMap(WrappedCommand::report)
                 .map(ruled::with)
                 .orElse(ruled);

@@ -238,7 +238,7 @@ final class MemberStart {
         if (start().stage() == Stage.PREPARING) {
             return Optional.of(its + "in " + LONGEST_INIT.toMinutes()
                             + " minutes, and Fusebox keeps waiting. Check its events and its init containers.")
-                    .filter(any -> startup.isStarting() && age(nowNanos).compareTo(LONGEST_INIT) >= 0);
+                    .filter(_ -> startup.isStarting() && age(nowNanos).compareTo(LONGEST_INIT) >= 0);
         }
         // While the startup probe runs, the start is not late, because the kubelet decides when its time is up.
         boolean late = start().stage() == Stage.STARTED && agentConnected && isPastLimit(nowNanos);
@@ -247,7 +247,7 @@ final class MemberStart {
                 : "in the " + start().probeSeconds() + " s that its startup probe allows";
         return Optional.of(its + time + ", so it does not count as healthy. Read its log, and check its probes and the"
                         + " group's application check.")
-                .filter(any -> late || start().outlastedProbe());
+                .filter(_ -> late || start().outlastedProbe());
     }
 
     private boolean isPastLimit(long nowNanos) {

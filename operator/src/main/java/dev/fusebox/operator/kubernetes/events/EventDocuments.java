@@ -42,13 +42,14 @@ final class EventDocuments {
                 .withName(subject.name())
                 .withUid(subject.uid())
                 .build();
-        Stream<ObjectReference> target = event.target().stream().map(object -> new ObjectReferenceBuilder()
-                .withApiVersion("v1")
-                .withKind(object.kind())
-                .withNamespace(object.kind().equals("Node") ? null : namespace)
-                .withName(object.name())
-                .withUid(object.uid())
-                .build());
+        Stream<ObjectReference> target = event.target().stream()
+                .map(object -> new ObjectReferenceBuilder()
+                        .withApiVersion("v1")
+                        .withKind(object.kind())
+                        .withNamespace(object.kind().equals("Node") ? null : namespace)
+                        .withName(object.name())
+                        .withUid(object.uid())
+                        .build());
         return Stream.concat(Stream.of(main), target)
                 .map(regarding -> document(regarding, event, instance, now))
                 .toList();

@@ -176,8 +176,9 @@ final class ContainersReader {
         return phase.equals("Succeeded")
                 || phase.equals("Failed")
                 || !workers.isEmpty()
-                        && workers.stream().allMatch(c -> end(c).filter(e -> !comesBack(c, e))
-                                .isPresent());
+                        && workers.stream()
+                                .allMatch(c ->
+                                        end(c).filter(e -> !comesBack(c, e)).isPresent());
     }
 
     /** Returns why the pod failed; empty if it has not ended or has succeeded. */

@@ -17,8 +17,9 @@ public final class LabelsAndAnnotations {
 
     static Map<String, String> internedLabels(ObjectMeta metadata) {
         return labels(metadata).entrySet().stream()
-                .collect(Collectors.toUnmodifiableMap(label -> label.getKey().intern(), label -> label.getValue()
-                        .intern()));
+                .collect(Collectors.toUnmodifiableMap(
+                        label -> label.getKey().intern(),
+                        label -> label.getValue().intern()));
     }
 
     /** Returns the annotations; empty if there are none. */

@@ -17,12 +17,13 @@ public final class StoredRecord {
     /** Returns the annotation's value; empty if the node needs none. */
     public static Optional<String> text(NodeRecord record) {
         ArrayNode list = Serialization.jsonMapper().createArrayNode();
-        record.entries().forEach(entry -> list.addObject()
-                .put("at", entry.at().toString())
-                .put("what", Reason.camelCase(entry.what().name()))
-                .put("group", entry.group())
-                .put("boot", entry.boot()));
-        return Optional.of(list.toString()).filter(any -> !list.isEmpty());
+        record.entries()
+                .forEach(entry -> list.addObject()
+                        .put("at", entry.at().toString())
+                        .put("what", Reason.camelCase(entry.what().name()))
+                        .put("group", entry.group())
+                        .put("boot", entry.boot()));
+        return Optional.of(list.toString()).filter(_ -> !list.isEmpty());
     }
 
     /** Reads the annotation's value. What this release cannot read is left out, so it counts against no node. */

@@ -266,7 +266,7 @@ public final class KubernetesApi {
                     avoidedFor.map(group -> NodeMark.ofAvoidance(group).text()).orElse(null));
         }
         List<Object> taints = new ArrayList<>(taints(now.body()));
-        avoidedFor.ifPresent(any -> taints.add(ownTaint("PreferNoSchedule")));
+        avoidedFor.ifPresent(_ -> taints.add(ownTaint("PreferNoSchedule")));
         if (node.tainted()) {
             taints.add(ownTaint("NoSchedule"));
         }

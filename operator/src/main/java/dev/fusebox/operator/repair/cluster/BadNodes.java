@@ -16,8 +16,9 @@ public final class BadNodes {
 
     public void update(Collection<NodeFact> nodes) {
         Map<String, BadNodeMark> found = new TreeMap<>();
-        nodes.stream().filter(NodeFact::tainted).forEach(node -> BadNodeMark.of(node)
-                .ifPresent(mark -> found.put(node.name(), mark)));
+        nodes.stream()
+                .filter(NodeFact::tainted)
+                .forEach(node -> BadNodeMark.of(node).ifPresent(mark -> found.put(node.name(), mark)));
         marks = found;
     }
 

@@ -68,7 +68,7 @@ public final class ReplicaTurns {
         Optional<Instant> since = pod.command()
                 .deletion()
                 .map(deletion -> deletion.deadline().minusSeconds(deletion.graceSeconds()))
-                .or(() -> pod.scheduling().createdAt().filter(any -> !hasLoaded));
+                .or(() -> pod.scheduling().createdAt().filter(_ -> !hasLoaded));
         return since.filter(at -> wall.isBefore(at.plus(ContainerStart.LONGEST_LOAD)))
                 .isPresent();
     }

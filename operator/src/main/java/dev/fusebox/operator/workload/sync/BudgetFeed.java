@@ -34,8 +34,9 @@ final class BudgetFeed {
         boolean due = nowNanos - readNanos >= PERIOD_NANOS;
         Map<String, String> names = groups.stream()
                 .filter(BudgetFeed::mayEvict)
-                .collect(Collectors.toMap(group -> group.getMetadata().getUid(), group -> group.getMetadata()
-                        .getName()));
+                .collect(Collectors.toMap(
+                        group -> group.getMetadata().getUid(),
+                        group -> group.getMetadata().getName()));
         budgets.expire();
         names.forEach((uid, name) -> {
             if (due || !servedUids.contains(uid)) {

@@ -73,8 +73,9 @@ class EpochMembersTest {
         assertThat(members.markSent(FIRST)).isTrue();
         Roster now = members.roster(false).getRoster();
         assertThat(now.getRevision()).isEqualTo(before.getRevision() + 1);
-        assertThat(now.getMembersList()).allSatisfy(member -> assertThat(member.getTls())
-                .isEqualTo(member.getId().equals(SECOND)));
+        assertThat(now.getMembersList())
+                .allSatisfy(member ->
+                        assertThat(member.getTls()).isEqualTo(member.getId().equals(SECOND)));
     }
 
     @Test

@@ -96,8 +96,9 @@ class OpenFailureCasesTest {
         in(1, List.of(VERDICT));
         in(2, NOTHING, "a");
         assertThat(in(3, List.of(VERDICT))).hasSize(1);
-        assertThat(cases.open()).singleElement().satisfies(c -> assertThat(c.epoch())
-                .isEqualTo(3));
+        assertThat(cases.open())
+                .singleElement()
+                .satisfies(c -> assertThat(c.epoch()).isEqualTo(3));
     }
 
     @Test
@@ -140,8 +141,9 @@ class OpenFailureCasesTest {
     void voteOfAnObserverThatIsItselfSuspectedDoesNotCount() {
         observer("b", "n2");
         in(1, List.of(voted("b"), new Suspicion("b", VerdictKind.VERDICT_UNSPECIFIED, 1, 4, 8_100, false, List.of())));
-        assertThat(cases.open().get(0).voters()).singleElement().satisfies(v -> assertThat(v.counts())
-                .isFalse());
+        assertThat(cases.open().get(0).voters())
+                .singleElement()
+                .satisfies(v -> assertThat(v.counts()).isFalse());
     }
 
     @Test

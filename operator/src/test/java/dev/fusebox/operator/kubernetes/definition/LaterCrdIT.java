@@ -113,7 +113,8 @@ class LaterCrdIT {
         fields.withObject("/status/properties/fuse").withArrayProperty("enum").add("Smouldering");
         cluster.install(crd);
         EmbeddedCluster.eventually(
-                "the later schema is served", () -> api.post(groups + "?dryRun=All", manifest("trial", "Hibernate"))
+                "the later schema is served",
+                () -> api.post(groups + "?dryRun=All", manifest("trial", "Hibernate"))
                         .good());
     }
 

@@ -51,7 +51,7 @@ class ReplicaTurnsTest {
     }
 
     private static TestingPod loaded(boolean ready) {
-        Optional<Duration> untilReady = Optional.of(Duration.ofSeconds(20)).filter(any -> ready);
+        Optional<Duration> untilReady = Optional.of(Duration.ofSeconds(20)).filter(_ -> ready);
         ContainerStart start =
                 new ContainerStart(ContainerStart.Stage.STARTED, Optional.empty(), 0, false, ready, !ready, untilReady);
         return loading("other", "llm")

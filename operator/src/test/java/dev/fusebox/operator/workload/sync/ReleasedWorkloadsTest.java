@@ -98,8 +98,9 @@ class ReleasedWorkloadsTest {
     void keptGroupOfEachReleaseStaysUnchangedForThreeDays(Recording recording) {
         restore(recording);
         List<JsonNode> stored = keptGroups();
-        assertThat(stored).singleElement().matches(group -> !group.at("/status/incidents")
-                .isEmpty());
+        assertThat(stored)
+                .singleElement()
+                .matches(group -> !group.at("/status/incidents").isEmpty());
         assertThat(ml.groups()).filteredOn(EndedGroup::is).allMatch(group -> EndedGroup.isLast(group.getStatus()));
 
         ml.skip(Duration.ofDays(3).minusMinutes(1));

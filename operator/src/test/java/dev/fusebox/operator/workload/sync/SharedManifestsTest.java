@@ -74,13 +74,12 @@ class SharedManifestsTest {
     private String problem(String event) {
         String reason = event.substring(0, event.indexOf(' '));
         List<WorkloadGap.Kind> gaps = ml.gaps.stream().map(WorkloadGap::kind).toList();
-        boolean isError =
-                switch (reason) {
-                    case "EndsAtReplacement" -> gaps.contains(WorkloadGap.Kind.ENDS_AT_FIRST_REPLACEMENT);
-                    case "PodsNotReplaceable" ->
-                        gaps.contains(WorkloadGap.Kind.PINNED_TO_NODE) || gaps.contains(WorkloadGap.Kind.NO_RETRY);
-                    default -> true;
-                };
+        boolean isError = switch (reason) {
+            case "EndsAtReplacement" -> gaps.contains(WorkloadGap.Kind.ENDS_AT_FIRST_REPLACEMENT);
+            case "PodsNotReplaceable" ->
+                gaps.contains(WorkloadGap.Kind.PINNED_TO_NODE) || gaps.contains(WorkloadGap.Kind.NO_RETRY);
+            default -> true;
+        };
         return (isError ? "Error " : "Warning ") + reason;
     }
 

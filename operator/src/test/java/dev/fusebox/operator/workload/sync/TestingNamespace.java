@@ -262,10 +262,11 @@ final class TestingNamespace implements ApiRequests {
                 .addAll(all(resource).values().stream()
                         .filter(item -> !List.of("Succeeded", "Failed")
                                 .contains(item.at("/status/phase").asText()))
-                        .filter(item -> terms.stream().allMatch(term -> item.at("/metadata/labels")
-                                .path(term[0])
-                                .asText()
-                                .equals(term[1])))
+                        .filter(item -> terms.stream()
+                                .allMatch(term -> item.at("/metadata/labels")
+                                        .path(term[0])
+                                        .asText()
+                                        .equals(term[1])))
                         .toList());
         return new Reply(200, list);
     }
@@ -289,9 +290,11 @@ final class TestingNamespace implements ApiRequests {
                 .flatMap(objects -> objects.values().stream())
                 .map(object -> object.at("/metadata/uid"))
                 .collect(Collectors.toSet());
-        all("failuregroups").values().removeIf(group -> group.at("/metadata/ownerReferences")
-                .valueStream()
-                .anyMatch(owner -> !uids.contains(owner.path("uid"))));
+        all("failuregroups")
+                .values()
+                .removeIf(group -> group.at("/metadata/ownerReferences")
+                        .valueStream()
+                        .anyMatch(owner -> !uids.contains(owner.path("uid"))));
     }
 
     private List<String> names(String resource, String prefix) {

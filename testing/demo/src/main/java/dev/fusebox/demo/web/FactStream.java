@@ -38,10 +38,11 @@ record FactStream(LocalGroup group, FaultRunner faults) {
         faults.busy().ifPresent(sentence -> source.put("busy", sentence));
         message.putObject("groups").set(LocalGroup.KEY, group.failureGroup());
         ArrayNode pods = message.putObject("pods").putArray(LocalGroup.KEY);
-        group.pods().forEach(pod -> pods.addObject()
-                .put("name", pod.name())
-                .put("node", pod.node())
-                .put("phase", "Running"));
+        group.pods()
+                .forEach(pod -> pods.addObject()
+                        .put("name", pod.name())
+                        .put("node", pod.node())
+                        .put("phase", "Running"));
         message.putObject("views").putArray(LocalGroup.KEY).addAll(group.views());
         message.putArray("notices");
         return message;

@@ -86,12 +86,15 @@ class BlockedRemediationIT {
             awaitEvent(dryRun, "DryRunAction", "");
             awaitEvent(paused, "ActionSkipped", "Paused");
             awaitEvent(optedOut, "ActionSkipped", "PodExcluded");
-            Remediation.await("stalled by the budget", REPAIR_TIMEOUT, () -> assertThat(budgeted.watch
-                            .newest()
-                            .orElseThrow()
-                            .condition("Stalled")
-                            .reason())
-                    .isEqualTo("PDBBlocked"));
+            Remediation.await(
+                    "stalled by the budget",
+                    REPAIR_TIMEOUT,
+                    () -> assertThat(budgeted.watch
+                                    .newest()
+                                    .orElseThrow()
+                                    .condition("Stalled")
+                                    .reason())
+                            .isEqualTo("PDBBlocked"));
             for (TestGroup group : all) {
                 Remediation remediation = new Remediation(group);
                 remediation.assertNothingIsDoneFor(Duration.ofSeconds(15));
@@ -107,9 +110,11 @@ class BlockedRemediationIT {
     }
 
     private static void awaitEvent(TestGroup group, String reason, String note) {
-        Remediation.await(reason + " " + note, REPAIR_TIMEOUT, () -> assertThat(
-                        new Remediation(group).events().all())
-                .anyMatch(e -> e.reason().equals(reason) && e.note().contains(note)));
+        Remediation.await(
+                reason + " " + note,
+                REPAIR_TIMEOUT,
+                () -> assertThat(new Remediation(group).events().all())
+                        .anyMatch(e -> e.reason().equals(reason) && e.note().contains(note)));
     }
 
     @AfterAll

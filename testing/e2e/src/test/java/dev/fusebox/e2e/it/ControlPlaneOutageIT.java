@@ -61,9 +61,13 @@ class ControlPlaneOutageIT {
     }
 
     private void awaitLogged(NodeLogs logs, List<MemberPod> pods, String event, long epoch) {
-        Remediation.await(event + " without the API server", TestGroup.TIMEOUT, () -> assertThat(pods)
-                .allMatch(pod ->
-                        logs.read(pod).first(event, group.watch.name(), epoch).isPresent()));
+        Remediation.await(
+                event + " without the API server",
+                TestGroup.TIMEOUT,
+                () -> assertThat(pods)
+                        .allMatch(pod -> logs.read(pod)
+                                .first(event, group.watch.name(), epoch)
+                                .isPresent()));
     }
 
     private Outcome assertNotifiedDuringOutage() {
@@ -84,8 +88,9 @@ class ControlPlaneOutageIT {
 
         Outcome outcome = trial.collect(setup, injected, 1).outcome();
         System.out.println("API server stopped, operator killed: " + outcome.line());
-        assertThat(outcome.survivors()).hasSize(MEMBERS - 1).allSatisfy(survivor -> assertThat(survivor.notices())
-                .isEqualTo(1));
+        assertThat(outcome.survivors())
+                .hasSize(MEMBERS - 1)
+                .allSatisfy(survivor -> assertThat(survivor.notices()).isEqualTo(1));
 
         GroupState caughtUp = group.watch.await(
                 "caught up",

@@ -45,8 +45,10 @@ class HungApplicationIT {
         long began = System.nanoTime();
         group.workload.hang(hung);
 
-        Remediation.await("restarted in place", TestGroup.TIMEOUT, () -> assertThat(remediation.restarts())
-                .containsEntry(hung.name(), 1));
+        Remediation.await(
+                "restarted in place",
+                TestGroup.TIMEOUT,
+                () -> assertThat(remediation.restarts()).containsEntry(hung.name(), 1));
         System.out.println("hang: restarted in place after " + (System.nanoTime() - began) / 1_000_000 + " ms");
         GroupState again = group.watch.await(
                 "intact again", state -> state.isIntact(MEMBERS) && state.epoch() > intact.epoch(), TestGroup.TIMEOUT);
@@ -54,10 +56,12 @@ class HungApplicationIT {
                 + (System.nanoTime() - began) / 1_000_000 + " ms");
         assertThat(again.epoch()).isEqualTo(intact.epoch() + 1);
         assertThat(group.workload.pods()).containsExactlyInAnyOrderElementsOf(pods);
-        remediation.restarts().forEach((pod, restarts) -> assertThat(restarts)
-                .isEqualTo(pod.equals(hung.name()) ? 1 : 0));
-        assertThat(again.incidents()).first().satisfies(incident -> assertThat(incident.cause())
-                .contains("ApplicationFailed", hung.name()));
+        remediation
+                .restarts()
+                .forEach((pod, restarts) -> assertThat(restarts).isEqualTo(pod.equals(hung.name()) ? 1 : 0));
+        assertThat(again.incidents())
+                .first()
+                .satisfies(incident -> assertThat(incident.cause()).contains("ApplicationFailed", hung.name()));
         remediation.awaitEvents("FuseBurnt", "ActionPlanned", "ActionTaken", "GroupReformed");
         remediation.events().all().forEach(e -> System.out.println("hang: " + e.reason() + ": " + e.note()));
     }

@@ -43,8 +43,10 @@ class NodeCutIT {
         try {
             long began = System.nanoTime();
             group.fixture.cluster().cut(new Target.Node(node));
-            Remediation.await("cordoned", TestGroup.TIMEOUT, () -> assertThat(remediation.cordoned(node))
-                    .isTrue());
+            Remediation.await(
+                    "cordoned",
+                    TestGroup.TIMEOUT,
+                    () -> assertThat(remediation.cordoned(node)).isTrue());
             Instant cordoned = Instant.now();
             long cordonedNanos = System.nanoTime();
             System.out.println("node cut: cordoned after " + seconds(began) + " s");
@@ -66,8 +68,10 @@ class NodeCutIT {
             group.fixture.cluster().heal();
             remediation.events().all().forEach(e -> System.out.println("node cut: " + e.reason() + ": " + e.note()));
         }
-        Remediation.await("uncordoned", TestGroup.TIMEOUT, () -> assertThat(remediation.cordoned(node))
-                .isFalse());
+        Remediation.await(
+                "uncordoned",
+                TestGroup.TIMEOUT,
+                () -> assertThat(remediation.cordoned(node)).isFalse());
         System.out.println("node cut: uncordoned " + seconds(healed) + " s after it healed");
         assertThat(seconds(healed)).isGreaterThan(14);
         remediation.awaitEvents("NodeCordoned", "NodeUncordoned", "ActionTaken");

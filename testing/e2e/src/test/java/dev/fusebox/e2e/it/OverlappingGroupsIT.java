@@ -45,7 +45,9 @@ class OverlappingGroupsIT {
 
             assertThat(seen.outcome().allNotifiedOnce()).isTrue();
             Remediation.await(
-                    "notified of the second burn", TestGroup.TIMEOUT, () -> assertThat(group.logs(setup.survivors()))
+                    "notified of the second burn",
+                    TestGroup.TIMEOUT,
+                    () -> assertThat(group.logs(setup.survivors()))
                             .hasSize(MEMBERS - 1)
                             .allMatch(log -> log.all(LoggedNotice.BURNT, watch.name(), intact.epoch())
                                             .size()

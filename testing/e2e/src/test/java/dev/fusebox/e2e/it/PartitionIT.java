@@ -69,9 +69,10 @@ class PartitionIT {
     void cuttingAllNodesFromTheApiServerCausesNoBurnAndNoRepair() {
         GroupState intact = group.awaitIntact(MEMBERS);
         List<MemberPod> pods = group.workload.pods();
-        pods.stream().map(MemberPod::node).distinct().forEach(n -> group.fixture
-                .cluster()
-                .cut(new Target.Node(n), API_PORT));
+        pods.stream()
+                .map(MemberPod::node)
+                .distinct()
+                .forEach(n -> group.fixture.cluster().cut(new Target.Node(n), API_PORT));
         remediation.assertNothingIsDoneFor(OBSERVATION);
         group.fixture.cluster().heal();
 

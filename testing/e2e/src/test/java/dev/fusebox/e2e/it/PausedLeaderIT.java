@@ -62,9 +62,10 @@ class PausedLeaderIT {
 
             group.fixture.cluster().freeze(new Target.Pod(Chart.NAMESPACE, paused), PAUSE);
             long began = System.nanoTime();
-            Remediation.await("another leads", TestGroup.TIMEOUT, () -> assertThat(
-                            group.fixture.access().operatorPod())
-                    .isNotEqualTo(paused));
+            Remediation.await(
+                    "another leads",
+                    TestGroup.TIMEOUT,
+                    () -> assertThat(group.fixture.access().operatorPod()).isNotEqualTo(paused));
             print("another leads", began);
             Remediation.await("evicted", EVICTED, () -> assertThat(lost).allMatch(remediation::isDeleted));
             print("evicted", began);

@@ -53,8 +53,10 @@ class RecoveredMemberIT {
             assertThat(group.workload.pods()).containsExactlyInAnyOrderElementsOf(pods);
 
             cut(gone);
-            Remediation.await("evicted", TestGroup.TIMEOUT, () -> assertThat(remediation.isDeleted(gone))
-                    .isTrue());
+            Remediation.await(
+                    "evicted",
+                    TestGroup.TIMEOUT,
+                    () -> assertThat(remediation.isDeleted(gone)).isTrue());
             assertThat(again.epoch()).isEqualTo(intact.epoch() + 1);
             assertThat(remediation.isDeleted(back)).isFalse();
         } finally {

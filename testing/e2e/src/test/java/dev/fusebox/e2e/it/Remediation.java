@@ -105,9 +105,10 @@ final class Remediation {
 
     /** Polls, because an event is written after the action that it reports. */
     void awaitEvents(String... reasons) {
-        await("reported in events", TestGroup.TIMEOUT, () -> assertThat(events().all())
-                .extracting(e -> e.reason())
-                .contains(reasons));
+        await(
+                "reported in events",
+                TestGroup.TIMEOUT,
+                () -> assertThat(events().all()).extracting(e -> e.reason()).contains(reasons));
     }
 
     boolean isDeleted(MemberPod member) {
@@ -121,7 +122,8 @@ final class Remediation {
         return group.workload.pods().stream()
                 .flatMap(member -> pod(member).stream())
                 .collect(Collectors.toMap(
-                        p -> p.getMetadata().getName(), p -> p.getStatus().getContainerStatuses().stream()
+                        p -> p.getMetadata().getName(),
+                        p -> p.getStatus().getContainerStatuses().stream()
                                 .filter(c -> c.getName().equals(SampleWorkload.APPLICATION))
                                 .mapToInt(c -> c.getRestartCount())
                                 .sum()));
@@ -173,12 +175,15 @@ final class Remediation {
 
     /** Waits until the condition RemediationAllowed has that reason. */
     void awaitBlockedBy(String reason) {
-        await("held back by " + reason, TestGroup.TIMEOUT, () -> assertThat(group.watch
-                        .newest()
-                        .orElseThrow()
-                        .condition("RemediationAllowed")
-                        .reason())
-                .isEqualTo(reason));
+        await(
+                "held back by " + reason,
+                TestGroup.TIMEOUT,
+                () -> assertThat(group.watch
+                                .newest()
+                                .orElseThrow()
+                                .condition("RemediationAllowed")
+                                .reason())
+                        .isEqualTo(reason));
     }
 
     /** Asserts for the whole duration that no action is planned or taken, and that no pod is deleted or restarted. */

@@ -57,8 +57,10 @@ class RestartContainersIT {
         try {
             remediation.killApplication(victim);
             Pause.sleep(OUTAGE);
-            Remediation.await("restarted without the API server", TestGroup.TIMEOUT, () -> assertThat(pods)
-                    .allMatch(pod -> logs.startedAfter(pod, stopped)));
+            Remediation.await(
+                    "restarted without the API server",
+                    TestGroup.TIMEOUT,
+                    () -> assertThat(pods).allMatch(pod -> logs.startedAfter(pod, stopped)));
             outageMillis = Duration.ofNanos(System.nanoTime() - began).toMillis();
         } finally {
             group.fixture.cluster().startApi();
@@ -86,10 +88,12 @@ class RestartContainersIT {
     }
 
     private void allRestarted(int times) {
-        Remediation.await("all restarted", TestGroup.TIMEOUT, () -> assertThat(
-                        remediation.restarts().values())
-                .hasSize(MEMBERS)
-                .allMatch(n -> n >= times));
+        Remediation.await(
+                "all restarted",
+                TestGroup.TIMEOUT,
+                () -> assertThat(remediation.restarts().values())
+                        .hasSize(MEMBERS)
+                        .allMatch(n -> n >= times));
     }
 
     private GroupState intactAfter(GroupState before) {

@@ -89,11 +89,12 @@ class StatefulSetIT {
         } finally {
             fixture.cluster().heal();
             schedulable(node, true);
-            Stream.of(marked, replaced).forEach(group -> new Remediation(group)
-                    .events()
-                    .all()
-                    .forEach(
-                            e -> System.out.println(group.workload.namespace() + ": " + e.reason() + ": " + e.note())));
+            Stream.of(marked, replaced)
+                    .forEach(group -> new Remediation(group)
+                            .events()
+                            .all()
+                            .forEach(e -> System.out.println(
+                                    group.workload.namespace() + ": " + e.reason() + ": " + e.note())));
         }
         GroupState again = marked.watch.await(
                 "intact again once the node is back",

@@ -87,8 +87,9 @@ final class TestGroup implements AutoCloseable {
                 .atMost(TIMEOUT)
                 .until(() -> fixture.access().client().nodes().list().getItems().stream()
                         .allMatch(node -> Readiness.isNodeReady(node)
-                                && node.getSpec().getTaints().stream().noneMatch(taint -> taint.getKey()
-                                        .matches("node.kubernetes.io/(unreachable|not-ready)"))));
+                                && node.getSpec().getTaints().stream()
+                                        .noneMatch(taint ->
+                                                taint.getKey().matches("node.kubernetes.io/(unreachable|not-ready)"))));
     }
 
     /** Adds the timeouts of the profile training, so that a busy machine burns no fuse. A kill still does at once. */

@@ -116,8 +116,10 @@ final class LateCommand implements Callable<Integer> {
                 group.start(i, home);
                 progress.step("agent " + (i + 1) + " of " + options.members() + " started");
             }
-            boolean intact = LoopbackGroup.within(LAST, () -> group.running().stream()
-                    .allMatch(agent -> !agent.logged("fuse intact").isEmpty()));
+            boolean intact = LoopbackGroup.within(
+                    LAST,
+                    () -> group.running().stream()
+                            .allMatch(agent -> !agent.logged("fuse intact").isEmpty()));
             long seconds = (System.nanoTime() - fromNanos) / 1_000_000_000;
             List<String> alarms =
                     group.running().stream().flatMap(LateCommand::alarms).toList();

@@ -75,11 +75,13 @@ final class LeaderCommand implements Callable<Integer> {
         long epoch = group.epoch();
         try {
             long fromNanos = cluster.cut(new Target.Node(node)).atNanos();
-            await("led by another operator", () -> operators.without(node).stream()
-                    .anyMatch(OperatorView.Replica::leads));
+            await(
+                    "led by another operator",
+                    () -> operators.without(node).stream().anyMatch(OperatorView.Replica::leads));
             long ledMillis = millisSince(fromNanos);
-            await("attached to it: " + reachable + " agents", () -> operators.without(node).stream()
-                    .anyMatch(o -> o.leads() && o.agents() >= reachable));
+            await(
+                    "attached to it: " + reachable + " agents",
+                    () -> operators.without(node).stream().anyMatch(o -> o.leads() && o.agents() >= reachable));
             long attachedMillis = millisSince(fromNanos);
             GroupState next = group.watch()
                     .first(state -> state.epoch() > epoch && state.fuse().equals(GroupState.INTACT), INTACT_TIMEOUT)

@@ -106,11 +106,14 @@ record NodeDisruptions(
         String cordoned = lose(node);
         cluster.heal();
         eventLog.nodeBack(node);
-        trainer.pods().stream().filter(pod -> pod.node().equals(node)).limit(1).forEach(pod -> access.client()
-                .pods()
-                .inNamespace(trainer.namespace())
-                .withName(pod.name())
-                .evict());
+        trainer.pods().stream()
+                .filter(pod -> pod.node().equals(node))
+                .limit(1)
+                .forEach(pod -> access.client()
+                        .pods()
+                        .inNamespace(trainer.namespace())
+                        .withName(pod.name())
+                        .evict());
         SoakGroup.await(
                 "given back: " + node,
                 Duration.ofMinutes(10),

@@ -128,9 +128,12 @@ final class PlannedRun implements AutoCloseable {
     }
 
     private void leave() {
-        access.client().nodes().list().getItems().forEach(node -> access.kubectl(
-                        "uncordon", node.getMetadata().getName())
-                .end(KUBECTL));
+        access.client()
+                .nodes()
+                .list()
+                .getItems()
+                .forEach(node ->
+                        access.kubectl("uncordon", node.getMetadata().getName()).end(KUBECTL));
         Stream.of("life-trainer", "life-store")
                 .forEach(name -> access.client().namespaces().withName(name).delete());
     }

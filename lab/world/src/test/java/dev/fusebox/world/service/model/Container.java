@@ -114,14 +114,13 @@ final class Container {
     }
 
     String json(boolean podHasInitContainers) {
-        String current =
-                switch (state) {
-                    case WAITING -> waiting(podHasInitContainers ? "PodInitializing" : "ContainerCreating");
-                    case RUNNING -> "{'running':{'startedAt':'" + service.timestamp(startedAt) + "'}}";
-                    case TERMINATED -> lastEnd.orElseThrow();
-                    case BACKING_OFF -> waiting("CrashLoopBackOff");
-                    case REMOVED -> waiting(RESTARTING);
-                };
+        String current = switch (state) {
+            case WAITING -> waiting(podHasInitContainers ? "PodInitializing" : "ContainerCreating");
+            case RUNNING -> "{'running':{'startedAt':'" + service.timestamp(startedAt) + "'}}";
+            case TERMINATED -> lastEnd.orElseThrow();
+            case BACKING_OFF -> waiting("CrashLoopBackOff");
+            case REMOVED -> waiting(RESTARTING);
+        };
         return "{'name':'%s','started':%b,'ready':%b,'restartCount':%d,'state':%s,'lastState':%s}"
                 .formatted(
                         name,

@@ -86,7 +86,7 @@ final class PodObject {
         JsonNode condition = condition(object.path("status"), "Ready");
         Optional<Mark> before = mark;
         ready = condition.path("status").asText().equals("True");
-        mark = Mark.of(condition.path("reason").asText()).filter(any -> !ready);
+        mark = Mark.of(condition.path("reason").asText()).filter(_ -> !ready);
         if (!mark.equals(before)) {
             mark.ifPresentOrElse(now -> service.marked(pod, now), () -> service.world.log(pod + " loses its mark"));
         }

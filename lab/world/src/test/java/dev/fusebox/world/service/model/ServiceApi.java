@@ -41,8 +41,9 @@ record ServiceApi(Service service, ApiServerModel model) implements ApiRequests 
     /** Ignores selectors, because the namespace holds only the service. */
     private Reply list(String collection) {
         ObjectNode list = (ObjectNode) Service.json("{'metadata':{},'items':[]}");
-        model.paths().stream().filter(path -> path.startsWith(collection + "/")).forEach(path -> list.withArray("items")
-                .add(model.stored(path).<ObjectNode>deepCopy()));
+        model.paths().stream()
+                .filter(path -> path.startsWith(collection + "/"))
+                .forEach(path -> list.withArray("items").add(model.stored(path).<ObjectNode>deepCopy()));
         return new Reply(200, list);
     }
 }

@@ -75,7 +75,7 @@ final class Sidecar implements AgentPod {
 
     /** Stops the agent's process for that long. */
     void stop(double seconds) {
-        agent.filter(any -> !stopped).ifPresent(running -> {
+        agent.filter(_ -> !stopped).ifPresent(running -> {
             stopped = true;
             running.setStopped(true);
             service.world.after(seconds, () -> agent.filter(running::equals).ifPresent(this::resume));
@@ -115,7 +115,7 @@ final class Sidecar implements AgentPod {
     private void stopProcess(boolean hostStaysUp) {
         agent.ifPresent(running -> running.kill(hostStaysUp));
         service.world.hosts.stop(host(), hostStaysUp);
-        agent.filter(any -> stopped).ifPresent(this::resume);
+        agent.filter(_ -> stopped).ifPresent(this::resume);
         agent = Optional.empty();
     }
 

@@ -66,7 +66,7 @@ public record Exits(
     static Optional<Exits> afterFailure(HandOver handOver, JobFailure failure, Observation seen) {
         if (handOver.manner() == HandOver.Manner.FINAL) {
             return Optional.of(afterWait(handOver, seen))
-                    .filter(any -> failure.pods().stream().anyMatch(seen.commands()::waits));
+                    .filter(_ -> failure.pods().stream().anyMatch(seen.commands()::waits));
         }
         // When the user has set a limit of failures (--restarts or --give-up-after), the cause never exits alone.
         boolean mayBeAlone = handOver.manner() == HandOver.Manner.CAUSE_MAY_EXIT_ALONE && failure.userLimit() == 0;

@@ -108,7 +108,7 @@ record LifelessWatch(
                     && seen.livePods().stream().noneMatch(PodFact::excluded)
                     && (burnt.isRunning() || isLifelessFor(0, seen));
             next = renewal.or(() -> Optional.of(new Renewal(epoch.number(), current)))
-                    .filter(any -> due);
+                    .filter(_ -> due);
         }
         return new LifelessWatch(
                 worked, progress, current, inOldPods, burnt, next.filter(due -> limitSeconds(seen) > 0));

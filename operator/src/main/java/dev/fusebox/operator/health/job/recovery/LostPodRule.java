@@ -146,9 +146,10 @@ enum LostPodRule implements Rule<LostPodRule.Candidate, LostPodRule.Loss> {
          */
         boolean isUnkillable() {
             boolean outlivesItsDeletion = pod.command().running()
-                    && pod.command().deletion().stream().anyMatch(deletion -> job.seen()
-                            .wall()
-                            .isAfter(deletion.deadline().plusSeconds(KILL_SECONDS)));
+                    && pod.command().deletion().stream()
+                            .anyMatch(deletion -> job.seen()
+                                    .wall()
+                                    .isAfter(deletion.deadline().plusSeconds(KILL_SECONDS)));
             return outlivesItsDeletion || job.seen().barrier().unkillable().contains(pod.name());
         }
 

@@ -73,7 +73,7 @@ enum MoveRule implements Rule<JobFailure, Remedy> {
             Stream<Site> accused = failure.suspects().stream()
                     .filter(site -> earlier.applyAsLong(site) > 0 || hasJustFailedBefore(failure, site))
                     .sorted(Comparator.comparingLong(earlier).reversed().thenComparingInt(Site::starts));
-            return move(failure, Ground.REPEATED_FAILURE, accused).filter(any -> mayTryAnotherPod(failure));
+            return move(failure, Ground.REPEATED_FAILURE, accused).filter(_ -> mayTryAnotherPod(failure));
         }
     },
 
@@ -88,7 +88,7 @@ enum MoveRule implements Rule<JobFailure, Remedy> {
         public Optional<Remedy> match(JobFailure failure) {
             Stream<Site> closed = failure.members().stream().filter(Site::isClosed);
             return move(failure, Ground.CLOSED_NODE, closed)
-                    .filter(any -> failsAgain(failure) && mayTryAnotherPod(failure));
+                    .filter(_ -> failsAgain(failure) && mayTryAnotherPod(failure));
         }
     },
 

@@ -71,12 +71,11 @@ record Obstacle(
 
     /** Returns the record that this rule has matched, with its action in words, for the job as a whole. */
     Actions.Match match() {
-        String words =
-                switch (action) {
-                    case EXIT -> "end the waiting commands";
-                    case STEP_ASIDE -> "run the commands without a group";
-                    case WAIT, UNRECOGNIZED -> "keep the commands waiting";
-                };
+        String words = switch (action) {
+            case EXIT -> "end the waiting commands";
+            case STEP_ASIDE -> "run the commands without a group";
+            case WAIT, UNRECOGNIZED -> "keep the commands waiting";
+        };
         return new Actions.Match(rule, words, "");
     }
 }

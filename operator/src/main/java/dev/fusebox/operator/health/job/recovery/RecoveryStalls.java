@@ -44,18 +44,20 @@ public final class RecoveryStalls {
                                 Stall.Kind.AGENTS_UNREACHABLE,
                                 "Most agents of the group do not reach the operator or each other, so Fusebox cannot tell which pod is lost."
                                         + " Check the network policies, the nodes, and the log of the container fusebox-agent."))
-                .with(Stalls.Source.WRAPPED_COMMANDS, () -> stallIf(
-                                failsInSamePods(state.attempts(), seen, runSeconds),
-                                Stall.Kind.REPEATED_FAILURE,
-                                "The program keeps failing without getting further, and its controller only restarts the containers. Fix the error that kubectl fusebox why shows.")
-                        .or(() -> pauses(state.attempts(), seen, runSeconds))
-                        .or(() -> state.obstacles()
-                                .inEffect()
-                                .flatMap(obstacle -> stallIf(
-                                        obstacle.action() == RunAdvice.Action.WAIT,
-                                        Stall.Kind.MEMBERS_CANNOT_START,
-                                        "The commands wait, because they need their ranks from Fusebox. "
-                                                + obstacle.why()))))
+                .with(
+                        Stalls.Source.WRAPPED_COMMANDS,
+                        () -> stallIf(
+                                        failsInSamePods(state.attempts(), seen, runSeconds),
+                                        Stall.Kind.REPEATED_FAILURE,
+                                        "The program keeps failing without getting further, and its controller only restarts the containers. Fix the error that kubectl fusebox why shows.")
+                                .or(() -> pauses(state.attempts(), seen, runSeconds))
+                                .or(() -> state.obstacles()
+                                        .inEffect()
+                                        .flatMap(obstacle -> stallIf(
+                                                obstacle.action() == RunAdvice.Action.WAIT,
+                                                Stall.Kind.MEMBERS_CANNOT_START,
+                                                "The commands wait, because they need their ranks from Fusebox. "
+                                                        + obstacle.why()))))
                 .with(
                         Stalls.Source.LIFELESS_RESTART,
                         () -> stallIf(

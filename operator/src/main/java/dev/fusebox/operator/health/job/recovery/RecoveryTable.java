@@ -113,7 +113,7 @@ public record RecoveryTable(Set<Rule<?, ?>> rows) {
                         response.begun.map(Exits::event).stream(),
                         obstacles
                                 .inEffect()
-                                .filter(any -> state.obstacles().inEffect().isEmpty())
+                                .filter(_ -> state.obstacles().inEffect().isEmpty())
                                 .flatMap(Obstacle::event)
                                 .stream())
                 .toList();
@@ -132,8 +132,9 @@ public record RecoveryTable(Set<Rule<?, ?>> rows) {
      */
     private static boolean awaitsReopening(TaintRule.ClosedNodes closed) {
         return closed.candidates().findAny().isPresent()
-                && closed.seen().podsWithoutRoom().noneMatch(pod -> pod.scheduling()
-                        .followsPeers());
+                && closed.seen()
+                        .podsWithoutRoom()
+                        .noneMatch(pod -> pod.scheduling().followsPeers());
     }
 
     /**
@@ -156,8 +157,10 @@ public record RecoveryTable(Set<Rule<?, ?>> rows) {
         long epoch = seen.epoch().number();
         Attempts attempts =
                 state.lifeless().hasBegunRenewal(seen) ? state.attempts().withRenewed(true) : state.attempts();
-        Optional<Rung> taken = state.replacement().carriedOut(seen).or(() -> Optional.of(Rung.RESTART)
-                .filter(rung -> !seen.barrier().commandsMayRun()));
+        Optional<Rung> taken = state.replacement()
+                .carriedOut(seen)
+                .or(() ->
+                        Optional.of(Rung.RESTART).filter(rung -> !seen.barrier().commandsMayRun()));
         return taken.map(rung -> attempts.withRung(epoch, rung)).orElse(attempts);
     }
 
@@ -283,11 +286,11 @@ public record RecoveryTable(Set<Rule<?, ?>> rows) {
                 forStuckJob,
                 commands,
                 next.exits()
-                        .map(any -> "the commands to exit, so that their controller can act")
+                        .map(_ -> "the commands to exit, so that their controller can act")
                         .or(() -> next.obstacles()
                                 .found()
                                 .flatMap(Obstacle::ranks)
-                                .map(any -> "the commands to step aside"))
+                                .map(_ -> "the commands to step aside"))
                         .or(next.replacement()::awaited)
                         .or(() -> remedy.flatMap(RecoveryTable::awaited)),
                 next.lostPods().silences().probers(),

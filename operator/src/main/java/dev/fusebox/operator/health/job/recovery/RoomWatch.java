@@ -36,8 +36,10 @@ record RoomWatch(Stopwatch waited, Set<String> closed, Optional<Set<String>> ope
 
     /** Returns whether the node's pool has gained an open node since the last wait, as by a repair or an autoscaler. */
     boolean hasGrown(NodeFact node, Observation seen) {
-        return openAtLastWait.stream().anyMatch(known -> seen.nodes().all().stream()
-                .filter(other -> other.standing().pool().equals(node.standing().pool()))
-                .anyMatch(other -> other.takesPods() && !known.contains(other.name())));
+        return openAtLastWait.stream()
+                .anyMatch(known -> seen.nodes().all().stream()
+                        .filter(other ->
+                                other.standing().pool().equals(node.standing().pool()))
+                        .anyMatch(other -> other.takesPods() && !known.contains(other.name())));
     }
 }

@@ -112,9 +112,10 @@ record Silences(
         // complete. The job then works although it still seems to be forming, and must not count as down.
         boolean works = seen.isIntact()
                 || (seen.epoch().fuse() == Fuse.FORMING
-                        && started.stream().anyMatch(pod -> seen.agents()
-                                .supervisors(pod)
-                                .isRunning(seen.spec().key())));
+                        && started.stream()
+                                .anyMatch(pod -> seen.agents()
+                                        .supervisors(pod)
+                                        .isRunning(seen.spec().key())));
         return started.stream()
                 .filter(pod -> !works && seen.leading() && !seen.agents().isHeard(pod))
                 .collect(Collectors.toMap(

@@ -19,6 +19,6 @@ public record Suspects(NodeRecord.What what, List<PodFact> pods) {
      * Returns the first pod that has had an error of its own. A pod at the end of a broken link may be the sound one.
      */
     public Optional<PodFact> certain() {
-        return pods.stream().findFirst().filter(any -> what != NodeRecord.What.BROKEN_LINK);
+        return pods.stream().findFirst().filter(_ -> what != NodeRecord.What.BROKEN_LINK);
     }
 }

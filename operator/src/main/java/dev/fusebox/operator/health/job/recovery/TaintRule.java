@@ -92,8 +92,9 @@ enum TaintRule implements Rule<TaintRule.ClosedNodes, List<Actions.NodeRelease>>
         private boolean mayBorrow(String node, BadNodeMark mark) {
             return seen.mayReplacePods()
                     && mark.isFor(Ground.REPEATED_FAILURE)
-                    && poolOf(node).stream().anyMatch(pool -> seen.livePods().stream()
-                            .anyMatch(pod -> poolOf(pod.node()).equals(Optional.of(pool))));
+                    && poolOf(node).stream()
+                            .anyMatch(pool -> seen.livePods().stream()
+                                    .anyMatch(pod -> poolOf(pod.node()).equals(Optional.of(pool))));
         }
 
         private Optional<String> poolOf(String node) {

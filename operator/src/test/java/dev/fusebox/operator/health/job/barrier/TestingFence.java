@@ -228,8 +228,10 @@ final class TestingFence {
 
     /** Sets a final phase, and leaves the state of the command's container as it is. */
     TestingFence finish(String uid, boolean mayFinish) {
-        return change(uid, pod -> pod.finished(true)
-                .containers(new PodFact.Containers(true, OptionalInt.empty(), 0, "", mayFinish, false)));
+        return change(
+                uid,
+                pod -> pod.finished(true)
+                        .containers(new PodFact.Containers(true, OptionalInt.empty(), 0, "", mayFinish, false)));
     }
 
     TestingFence delete(String uid, long graceSeconds) {

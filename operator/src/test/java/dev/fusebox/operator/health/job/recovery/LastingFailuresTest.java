@@ -128,14 +128,14 @@ class LastingFailuresTest {
             Random random = new Random(seed);
             if (bug.hasWorked) {
                 cluster.crash(
-                        2 * HOUR, Optional.of(2 * HOUR).filter(any -> bug.hasSteps), bug.culprit.of(cluster, random));
+                        2 * HOUR, Optional.of(2 * HOUR).filter(_ -> bug.hasSteps), bug.culprit.of(cluster, random));
             }
             long checkpoint = bug.hasWorked ? 2 * HOUR - 20 : 0;
             long began = cluster.seconds();
 
             while (!cluster.hasEnded && cluster.seconds() < began + 3 * HOUR) {
                 long seconds = bug.runSeconds == RANDOM_SECONDS ? random.nextInt(20, 601) : bug.runSeconds;
-                Optional<Long> step = Optional.of(checkpoint + seconds).filter(any -> bug.hasSteps);
+                Optional<Long> step = Optional.of(checkpoint + seconds).filter(_ -> bug.hasSteps);
                 cluster.crash(seconds, step, bug.culprit.of(cluster, random));
             }
 

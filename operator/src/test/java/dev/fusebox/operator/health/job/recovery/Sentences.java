@@ -105,8 +105,11 @@ final class Sentences {
         });
         on("the workload replaces single pods", words -> workload.recreatesAllPods = false);
         on("the group does not decide about readiness", words -> job.spec.groupReadiness(false));
-        on(PODS + " becomes? ready after " + TIME, words -> names(words.group(1))
-                .forEach(pod -> job.pod(pod).untilReady = Optional.of(Duration.ofSeconds(seconds(words.group(2))))));
+        on(
+                PODS + " becomes? ready after " + TIME,
+                words -> names(words.group(1))
+                        .forEach(pod ->
+                                job.pod(pod).untilReady = Optional.of(Duration.ofSeconds(seconds(words.group(2))))));
         onPods("runs under fusebox-run", pod -> pod.supervised = true);
         onPods("is held out", pod -> {
             pod.heldOut = true;
@@ -262,8 +265,9 @@ final class Sentences {
             pod.answersPeers = false;
             pod.attached = false;
         });
-        on(PODS + " accuses? " + PODS, words -> names(words.group(2))
-                .forEach(pod -> job.accusers.put(pod, names(words.group(1)))));
+        on(
+                PODS + " accuses? " + PODS,
+                words -> names(words.group(2)).forEach(pod -> job.accusers.put(pod, names(words.group(1)))));
         on(PODS + " ends? the epoch, and accuses? " + PODS, words -> {
             names(words.group(2)).forEach(pod -> job.accusers.put(pod, names(words.group(1))));
             job.interrupt(Optional.empty(), false);

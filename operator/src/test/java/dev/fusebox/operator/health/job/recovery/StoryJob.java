@@ -305,7 +305,7 @@ final class StoryJob {
                 new Observation.FailureReport(
                         failure.podName(), failure.exitCode(), failure.killed(), failure.requested(), suspect),
                 new RepairResults(
-                        refused, repairUnderWay, Optional.of(made).filter(any -> !repairs.isEmpty()), nodes.tainted));
+                        refused, repairUnderWay, Optional.of(made).filter(_ -> !repairs.isEmpty()), nodes.tainted));
     }
 
     private GroupPhase phase(GroupSpec group) {

@@ -84,10 +84,10 @@ final class StoryPod {
     PodFact fact(StoryWorkload workload) {
         Optional<RankReport> report = Optional.of(
                         new RankReport(workload.needsRanks, workload.hasBuiltInProfile && !workload.needsRanks))
-                .filter(any -> connected);
+                .filter(_ -> connected);
         Optional<WrappedCommand> command = Optional.of(new WrappedCommand(
                         "app", report, true, probeSeconds, Optional.empty(), workload.hasBuiltInProfile))
-                .filter(any -> wrapped && supervised && !aside);
+                .filter(_ -> wrapped && supervised && !aside);
         OptionalInt comingBack = agentCrashes ? OptionalInt.of(1) : OptionalInt.empty();
         ContainerStart start =
                 new ContainerStart(ContainerStart.Stage.STARTED, Optional.empty(), 0, false, true, false, untilReady);
@@ -124,11 +124,11 @@ final class StoryPod {
                         RunOptions.NONE))
                 .fact()
                 .withDiagnosis(
-                        PodDiagnosis.Kind.UNSCHEDULABLE, Optional.of("no room").filter(any -> node.isEmpty()));
+                        PodDiagnosis.Kind.UNSCHEDULABLE, Optional.of("no room").filter(_ -> node.isEmpty()));
     }
 
     ReportedSupervisors reports(int userLimit) {
-        List<SupervisorReport> reports = supervisor.filter(any -> supervised && !aside).stream()
+        List<SupervisorReport> reports = supervisor.filter(_ -> supervised && !aside).stream()
                 .map(state -> SupervisorReport.newBuilder()
                         .setState(state)
                         .setEpoch(ranInEpoch)

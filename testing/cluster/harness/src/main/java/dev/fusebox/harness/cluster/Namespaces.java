@@ -31,8 +31,10 @@ public final class Namespaces {
                 .delete();
         var pods = client.pods().inNamespace(name);
         pods.withGracePeriod(1).delete();
-        Poll.until("no pods in " + name, TIMEOUT, POLL, () -> pods.list()
-                .getItems()
-                .isEmpty());
+        Poll.until(
+                "no pods in " + name,
+                TIMEOUT,
+                POLL,
+                () -> pods.list().getItems().isEmpty());
     }
 }

@@ -36,8 +36,9 @@ class SampleLogTest {
         SampleLog log =
                 SampleLog.readStamped("a", "1970-01-01T00:16:41.000000007Z told fuse-burnt 55 g 3\nhalf\n", clock);
 
-        assertThat(log.all(LoggedNotice.BURNT, "g", 3)).singleElement().satisfies(burn -> assertThat(burn.atNanos())
-                .isEqualTo(1_000_000_007L));
+        assertThat(log.all(LoggedNotice.BURNT, "g", 3))
+                .singleElement()
+                .satisfies(burn -> assertThat(burn.atNanos()).isEqualTo(1_000_000_007L));
     }
 
     @Test

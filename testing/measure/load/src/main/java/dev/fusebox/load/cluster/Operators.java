@@ -33,11 +33,6 @@ public final class Operators implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(100);
     private static final Duration PATIENCE = Duration.ofSeconds(120);
 
-    /** Options of JDK 23 and later. */
-    private static final String NEWER_OPTION = "--sun-misc-unsafe-memory-access";
-
-    private static final int NEWER_JDK = 23;
-
     private final List<OperatorReplica> replicas = new CopyOnWriteArrayList<>();
     private final Ports ports = new Ports();
     private final Path root;
@@ -177,9 +172,6 @@ public final class Operators implements AutoCloseable {
             List<String> options =
                     new ArrayList<>(Files.readAllLines(root.resolve("operator/src/main/image/java.args")));
             options.removeIf(line -> line.isBlank() || line.startsWith("#"));
-            if (Runtime.version().feature() < NEWER_JDK) {
-                options.removeIf(line -> line.startsWith(NEWER_OPTION));
-            }
             return options;
         } catch (IOException missing) {
             throw new UncheckedIOException("the operator's options cannot be read", missing);

@@ -79,12 +79,13 @@ public final class Population {
     }
 
     public void makeNamespacesAndNodes() {
-        layout.namespaceNames().forEach(name -> client.resource(new NamespaceBuilder()
-                        .withNewMetadata()
-                        .withName(name)
-                        .endMetadata()
-                        .build())
-                .create());
+        layout.namespaceNames()
+                .forEach(name -> client.resource(new NamespaceBuilder()
+                                .withNewMetadata()
+                                .withName(name)
+                                .endMetadata()
+                                .build())
+                        .create());
         inParallel(IntStream.range(0, layout.nodes())
                 .<Callable<Node>>mapToObj(n -> () -> node(n))
                 .toList());

@@ -100,12 +100,11 @@ record Fault(String words, Target target, Duration duration, Consumer<Route> eff
     }
 
     String description() {
-        String replicas =
-                switch (target) {
-                    case BOTH -> "both replicas";
-                    case LEADER -> "the leader";
-                    case FOLLOWER -> "the follower";
-                };
+        String replicas = switch (target) {
+            case BOTH -> "both replicas";
+            case LEADER -> "the leader";
+            case FOLLOWER -> "the follower";
+        };
         return replicas + (duration.isZero() ? "" : ", for " + duration.toSeconds() + " s") + ": " + words;
     }
 }

@@ -154,8 +154,11 @@ public final class Scenarios {
             goals.add(workload.breakPod());
         }
         int agents = workload.agents() - (withRepairs ? 1 : 0);
-        boolean moved = Poll.within(patience, POLL.multipliedBy(5), () -> bed.operators.all().stream()
-                .anyMatch(replica -> !replica.name().equals(old) && replica.attachedAgents() >= agents));
+        boolean moved = Poll.within(
+                patience,
+                POLL.multipliedBy(5),
+                () -> bed.operators.all().stream()
+                        .anyMatch(replica -> !replica.name().equals(old) && replica.attachedAgents() >= agents));
         double seconds = moved ? (System.nanoTime() - begun) / 1e9 : Double.POSITIVE_INFINITY;
         if (!moved) {
             lines.say(bed.operators.diagnosis());

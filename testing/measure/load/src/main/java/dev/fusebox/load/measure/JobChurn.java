@@ -103,8 +103,11 @@ public record JobChurn(KubernetesClient client, Population population, Swarm swa
 
     private void collectGroup(LabelledJob job) {
         GenericKubernetesResource group = groupOf(job);
-        Poll.until("owned by its Job: " + key(group), STEP_LIMIT, POLL, () -> groupOf(job)
-                .hasOwnerReferenceFor(job.uid()));
+        Poll.until(
+                "owned by its Job: " + key(group),
+                STEP_LIMIT,
+                POLL,
+                () -> groupOf(job).hasOwnerReferenceFor(job.uid()));
         client.genericKubernetesResources(GroupWatch.FAILURE_GROUPS)
                 .inNamespace(group.getMetadata().getNamespace())
                 .withName(group.getMetadata().getName())
