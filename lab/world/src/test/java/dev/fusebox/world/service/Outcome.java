@@ -39,7 +39,9 @@ record Outcome(
                 throw new AssertionError(story + run.timeline(), defect);
             }
             boolean excused = referee.compareRequests(twin.service, run.failedByHangsThatMissed(twin));
-            timelines.accept("without Fusebox:" + twin.timeline() + "\nwith Fusebox:" + run.timeline());
+            int quorumSecondsGained = run.secondsWithQuorum() - twin.secondsWithQuorum();
+ referee.compareEnds(twin.service, quorumSecondsGained);
+timelines.accept("without Fusebox:" + twin.timeline() + "\nwith Fusebox:" + run.timeline());
             return new Outcome(
                     story,
                     referee.violations(twin::hadQuorumAt),
@@ -47,15 +49,16 @@ record Outcome(
                     referee.marks(),
                     run.failedRequests(),
                     twin.failedRequests(),
-                    run.second(),
-                    run.secondsWithQuorum() - twin.secondsWithQuorum(),
+                    run.second(), quorumSecondsGained,
                     referee.quorumsAfterLongestDelay(),
                     referee.leftAHungStart(),
                     excused);
         }
     }
 
-    boolean breaks(Rule rule) {
+    boolean faresWorse() { return breaks(Rule.FAILS_REQUESTS) || breaks(Rule.LOSES_QUORUM_TIME) || breaks(Rule.STAYS_DOWN); }
+
+ boolean breaks(Rule rule) {
         return violations.stream().anyMatch(violation -> violation.rule() == rule);
     }
 

@@ -18,6 +18,7 @@ import java.util.function.Consumer;
  */
 record ServiceFault(int second, Kind kind, int member, int amount) {
     private static final int EVICTION_RETRY_SECONDS = 5;
+ private static final int DRAIN_BEFORE_REBOOT_SECONDS = 40;
 
     enum Kind {
         CRASH,
@@ -48,12 +49,21 @@ record ServiceFault(int second, Kind kind, int member, int amount) {
         BLOCK_PEER_PORT,
         BLOCK_ALL_PEER_PORTS,
         /** The agent reaches neither its peers nor the operator. */
-        BLOCK_AGENT
-    }
+        BLOCK_AGENT,
+ /** The node is drained, switched off for the fault's length, and uncordoned. */
+ REBOOT_AS_PLANNED,
+ /** The node's pods reach no other node, while its kubelet works. */
+ LOSE_POD_NETWORK,
+ /** Two nodes are lost that have the pods of another service. */
+ LOSE_OTHER_NODES,
+ /** A Job with the servers' labels runs. */
+ BACK_UP,
+ /** A second ReplicaSet with the servers' labels has a wrong image. */
+ PREVIEW }
 
     /** Returns the time by which the fault has ended, unless it lasts for ever. */
     int lastSecond() {
-        return kind == Kind.SCALE ? second : second + amount;
+        return switch (kind) { case SCALE -> second; case REBOOT_AS_PLANNED -> second + DRAIN_BEFORE_REBOOT_SECONDS + amount; default -> second + amount; };
     }
 
     void inject(Service service) {
@@ -65,7 +75,7 @@ record ServiceFault(int second, Kind kind, int member, int amount) {
             case SLOW -> onServer(target, server -> server.slowDown(amount > 0 ? amount : Double.POSITIVE_INFINITY));
             case DAMAGE -> target.filter(pod -> !pod.isOnLostNode()).ifPresent(service::damage);
             case LOSE_NODE -> target.ifPresent(pod -> lose(service, pod.node));
-            case DRAIN -> target.ifPresent(pod -> drain(service, pod.node));
+            case DRAIN -> target.ifPresent(pod -> drain(service, pod.node, amount));
             case ROLL_OUT -> service.rollOut();
             case SCALE -> service.scale(amount);
             case HANG_IN_INIT ->
@@ -86,6 +96,14 @@ record ServiceFault(int second, Kind kind, int member, int amount) {
             case BLOCK_PEER_PORT -> target.ifPresent(pod -> service.network.blockPeerPort(pod::equals, amount));
             case BLOCK_ALL_PEER_PORTS -> service.network.blockPeerPort(pod -> true, amount);
             case BLOCK_AGENT -> target.ifPresent(pod -> service.network.blockAgent(pod, amount));
+ case REBOOT_AS_PLANNED -> target.ifPresent(pod -> {
+   drain(service, pod.node, DRAIN_BEFORE_REBOOT_SECONDS + amount);
+   service.world.after(DRAIN_BEFORE_REBOOT_SECONDS, () -> lose(service, pod.node));
+ });
+ case LOSE_POD_NETWORK -> target.ifPresent(pod -> service.network.isolatePodsOf(pod.node, amount));
+ case LOSE_OTHER_NODES -> service.neighbours.loseTwoNodes(amount);
+ case BACK_UP -> service.neighbours.backUp(amount);
+ case PREVIEW -> service.neighbours.preview(amount);
         }
     }
 
@@ -96,7 +114,7 @@ record ServiceFault(int second, Kind kind, int member, int amount) {
                 .sorted(Comparator.comparingInt(pod -> pod.index))
                 .toList();
         int index = member % Math.max(1, service.wanted());
-        if (service.spec.isStatefulSet()) {
+        if (service.spec.hasStableMembers()) {
             return live.stream().filter(pod -> pod.index == index).findFirst();
         }
         return live.stream()
@@ -129,18 +147,17 @@ record ServiceFault(int second, Kind kind, int member, int amount) {
         service.network.isolatePodsOf(node, amount);
     }
 
-    private void drain(Service service, SimNode node) {
+    private static void drain(Service service, SimNode node, int seconds) {
         node.heldByPerson = true;
         node.setUnschedulable(true);
-        for (int after = 0; after < amount; after += EVICTION_RETRY_SECONDS) {
+        for (int after = 0; after < seconds; after += EVICTION_RETRY_SECONDS) {
             service.world.after(
                     after,
                     () -> service.pods().stream()
                             .filter(pod -> pod.node == node && !pod.isDeleted())
                             .forEach(service::tryEviction));
         }
-        service.world.after(amount, () -> {
-            node.heldByPerson = false;
+        service.world.after(seconds, () -> { node.heldByPerson = false;
             node.setUnschedulable(false);
         });
     }

@@ -1,5 +1,6 @@
 package dev.fusebox.world.service;
 
+import java.util.Set;
 import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.world.cluster.World;
 import dev.fusebox.world.service.model.Endpoints;
@@ -35,7 +36,7 @@ final class ServiceRun implements AutoCloseable {
 
     ServiceRun(Story story, boolean withFusebox) {
         this.story = story;
-        world = new World(story.seed(), NODES, Grants.DEFAULT);
+        world = new World(story.seed(), NODES, new Grants(Set.of(Grants.ALL), Set.of(), story.spec().shape().mayEvict(), true));
         service = new Service(world, story.spec(), withFusebox);
         double warmUp = WARM_UP_SECONDS - world.now();
         world.after(warmUp, () -> service.hasData = true);
@@ -122,7 +123,7 @@ final class ServiceRun implements AutoCloseable {
             return !pod.isDeleted();
         }
         boolean overdue = pod.initSeconds() > story.spec().start().initSeconds()
-                || pod.main.failedRuns() > 2
+                || pod.isStranded() || pod.main.failedRuns() > 2
                 || pod.main
                         .server()
                         .filter(server ->

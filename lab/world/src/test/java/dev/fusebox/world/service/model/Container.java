@@ -32,7 +32,8 @@ final class Container {
         /** Has ended, and the kubelet has not decided about its next start. */
         TERMINATED,
         BACKING_OFF,
-        /** Has been removed for a restart in place. */
+ WITHOUT_IMAGE,
+ /** Has been removed for a restart in place. */
         REMOVED
     }
 
@@ -68,7 +69,12 @@ final class Container {
         return true;
     }
 
-    /** Ends the run. The first restart comes at once, and later ones after 10, 20 and up to 300 s. */
+    /** Starts a container that does not run, and is ready at once. */
+ void runWithoutProbes() { if (!runs() && tryStart()) { started = true; ready = true; } }
+
+ void failToPull() { state = State.WITHOUT_IMAGE; }
+
+ /** Ends the run. The first restart comes at once, and later ones after 10, 20 and up to 300 s. */
     void end(int exitCode, String reason) {
         if (!runs()) {
             return;
@@ -119,7 +125,8 @@ final class Container {
             case RUNNING -> "{'running':{'startedAt':'" + service.timestamp(startedAt) + "'}}";
             case TERMINATED -> lastEnd.orElseThrow();
             case BACKING_OFF -> waiting("CrashLoopBackOff");
-            case REMOVED -> waiting(RESTARTING);
+            case WITHOUT_IMAGE -> waiting("ImagePullBackOff");
+case REMOVED -> waiting(RESTARTING);
         };
         return "{'name':'%s','started':%b,'ready':%b,'restartCount':%d,'state':%s,'lastState':%s}"
                 .formatted(

@@ -80,7 +80,7 @@ public final class Network {
     /** Applies the faults to the agents' network. */
     void update() {
         service.world.nodes.forEach(node -> node.setCutOff(cutNodes.contains(node)));
-        for (ServicePod pod : service.pods()) {
+        for (ServicePod pod : service.selected().toList()) {
             boolean cut = isCut(pod) || !isOpen(pod.node) || blocksPeersOf(pod);
             if (cut ? cutHosts.add(pod) : cutHosts.remove(pod)) {
                 service.world.hosts.setCutOff(pod.host, cut);

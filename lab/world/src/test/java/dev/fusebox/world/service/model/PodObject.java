@@ -28,6 +28,8 @@ final class PodObject {
     /** The init container and the agent's, as far as the pod has them. */
     private final List<Container> initContainers;
 
+ private final List<Container> containers;
+
     /** The status as the kubelet has last reported it. */
     private final ObjectNode own = (ObjectNode) Service.json("{}");
 
@@ -46,6 +48,7 @@ final class PodObject {
         path = PODS + pod.name;
         initContainers = Stream.concat(pod.init.stream(), pod.sidecar.stream().map(its -> its.container))
                 .toList();
+ containers = Stream.concat(pod.companion.stream(), Stream.of(pod.main.container)).toList();
     }
 
     boolean isReady() {
@@ -97,7 +100,8 @@ final class PodObject {
         if (!pod.node.reachesApi()) {
             return;
         }
-        List<Object> version = new ArrayList<>(List.of(pod.restarting, pod.main.container.version()));
+        List<Object> version = new ArrayList<>(List.of(pod.restarting));
+ containers.forEach(container -> version.add(container.version()));
         initContainers.forEach(container -> version.add(container.version()));
         if (!version.equals(reportedVersion)) {
             reportedVersion = version;
@@ -148,8 +152,8 @@ final class PodObject {
         Container main = pod.main.container;
         // A pod stays Initialized during a restart in place, although its phase returns to Pending.
         initialized |= initContainers.stream().allMatch(container -> container.ready);
-        containersReady = main.ready && initContainers.stream().allMatch(container -> container.ready);
-        boolean pending = !main.hasEverRun() || pod.init.filter(Container::runs).isPresent();
+        containersReady = Stream.concat(containers.stream(), initContainers.stream()).allMatch(container -> container.ready);
+        boolean pending = !main.hasEverRun() || pod.init.filter(Container::runs).isPresent() || pod.isStranded();
         status.put("phase", finalPhase.isEmpty() ? pending ? "Pending" : "Running" : finalPhase);
         status.put("podIP", "m" + pod.host);
         if (!status.has("startTime")) {
@@ -163,12 +167,11 @@ final class PodObject {
             setCondition(status, "AllContainersRestarting", pod.restarting);
         }
         status.set("initContainerStatuses", statuses(initContainers));
-        status.set("containerStatuses", statuses(List.of(main)));
+        status.set("containerStatuses", statuses(containers));
         service.world.log("  " + pod + ": " + describe(status));
     }
 
-    private JsonNode statuses(List<Container> containers) {
-        return Service.json(containers.stream()
+    private JsonNode statuses(List<Container> some) { return Service.json(some.stream()
                 .map(container -> container.json(!initContainers.isEmpty()))
                 .collect(Collectors.joining(",", "[", "]")));
     }

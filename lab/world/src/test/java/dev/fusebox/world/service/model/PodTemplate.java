@@ -8,33 +8,41 @@ final class PodTemplate {
     private PodTemplate() {}
 
     static String template(Service service) {
-        return "{'metadata':{'labels':{%s}},'spec':{%s}}".formatted(labels(service), spec(service.spec, false));
+        return "{'metadata':{'labels':{%s}},'spec':{%s}}".formatted(labels(service), spec(service.spec, Role.MEMBER, false));
     }
 
     static String pod(Service service, ServicePod pod) {
-        boolean stateful = service.spec.isStatefulSet();
-        String ownLabels = stateful
-                ? "'statefulset.kubernetes.io/pod-name':'%s','apps.kubernetes.io/pod-index':'%d','controller-revision-hash':'%s'"
-                        .formatted(pod.name, pod.index, revisionName(pod.revision))
-                : "'pod-template-hash':'" + hash(pod.revision) + "'";
-        String owner = stateful ? Service.NAME : revisionName(pod.revision);
-        return """
-                {'metadata':{'name':'%s','namespace':'%s','uid':'m%d','creationTimestamp':'%s','labels':{%s,%s},
-                  'ownerReferences':[{'apiVersion':'apps/v1','kind':'%s','name':'%s','uid':'uid-%s','controller':true}]},
-                 'spec':{'nodeName':'%s',%s},'status':{'phase':'Pending'}}
-                """.formatted(
-                        pod.name,
-                        Service.NAME,
-                        pod.host,
-                        service.timestamp(service.now()),
-                        labels(service),
-                        ownLabels,
-                        stateful ? "StatefulSet" : "ReplicaSet",
-                        owner,
-                        owner,
-                        pod.node.name,
-                        spec(service.spec, service.hasFusebox));
-    }
+  return "{'metadata':{%s},'spec':{'nodeName':'%s',%s},'status':{'phase':'Pending'}}".formatted(
+     metadata(service, pod.role, pod.name, pod.index, pod.revision, "m" + pod.host), pod.node.name, spec(service.spec, pod.role, service.hasFusebox));
+ }
+
+ static String pending(Service service, String name, int index, int revision, String uid) {
+  return """
+                {'metadata':{%s},'spec':{%s},'status':{'phase':'Pending','conditions':[
+                  {'type':'PodScheduled','status':'False','reason':'Unschedulable','message':'No node is available.'}]}}
+                """.formatted(metadata(service, Role.MEMBER, name, index, revision, uid), spec(service.spec, Role.MEMBER, service.hasFusebox));
+ }
+
+ private static String metadata(Service service, Role role, String name, int index, int revision, String uid) {
+  String ownLabels = "";
+  String owner;
+  if (role != Role.MEMBER) {
+    owner = role == Role.BACKUP ? owner("batch/v1", "Job", "backup") : owner("apps/v1", "ReplicaSet", "preview");
+  } else if (service.spec.isStatefulSet()) {
+    ownLabels = ",'statefulset.kubernetes.io/pod-name':'%s','apps.kubernetes.io/pod-index':'%d','controller-revision-hash':'%s'".formatted(name, index, revisionName(revision));
+    owner = owner("apps/v1", "StatefulSet", Service.NAME);
+  } else if (service.spec.kind() == ServiceSpec.Kind.DAEMON_SET) {
+    owner = owner("apps/v1", "DaemonSet", Service.NAME);
+  } else {
+    ownLabels = ",'pod-template-hash':'" + hash(revision) + "'";
+    owner = owner("apps/v1", "ReplicaSet", revisionName(revision));
+  }
+  return "'name':'%s','namespace':'%s','uid':'%s','creationTimestamp':'%s','labels':{%s%s},'ownerReferences':[%s]".formatted(name, Service.NAME, uid, service.timestamp(service.now()), labels(service), ownLabels, owner);
+ }
+
+ private static String owner(String version, String kind, String name) {
+  return "{'apiVersion':'%s','kind':'%s','name':'%s','uid':'uid-%3$s','controller':true}".formatted(version, kind, name);
+ }
 
     /** Returns the name of a ReplicaSet, or of a StatefulSet's revision. */
     static String revisionName(int revision) {
@@ -49,18 +57,27 @@ final class PodTemplate {
         return "'app':'" + Service.NAME + "'" + (service.hasFusebox ? ",'fusebox.dev/inject':'true'" : "");
     }
 
-    private static String spec(ServiceSpec spec, boolean injected) {
+    private static String spec(ServiceSpec spec, Role role, boolean injected) {
         List<String> initContainers = new ArrayList<>();
-        if (spec.start().initSeconds() > 0) {
+        if (spec.start().initSeconds() > 0 && role == Role.MEMBER) {
             initContainers.add("{'name':'prepare'}");
         }
         if (injected) {
             initContainers.add(agent(spec.group().restartRule()));
         }
-        return """
-                'restartPolicy':'Always','terminationGracePeriodSeconds':%d,'initContainers':[%s],
-                'containers':[{'name':'server','ports':[{'containerPort':%d,'protocol':'TCP'}],%s}]""".formatted(ServicePod.GRACE_SECONDS, String.join(",", initContainers), Server.PORT, probes(spec));
-    }
+        return "'restartPolicy':'%s','terminationGracePeriodSeconds':%d,'initContainers':[%s],'containers':[%s]".formatted(
+   role == Role.BACKUP ? "Never" : "Always", ServicePod.GRACE_SECONDS, String.join(",", initContainers), containers(spec, role));
+ }
+
+ private static String containers(ServiceSpec spec, Role role) {
+  if (role == Role.BACKUP) { return "{'name':'server'}"; }
+  String server = "{'name':'server','ports':[{'containerPort':%d,'protocol':'TCP'}],%s}".formatted(Server.PORT, probes(spec));
+  return switch (role == Role.MEMBER ? spec.shape().companion() : Shape.Companion.NONE) {
+   case NONE -> server;
+   case BEFORE_SERVER -> "{'name':'companion'}," + server;
+   case AFTER_SERVER -> server + ",{'name':'companion'}";
+  };
+ }
 
     private static String agent(boolean restartRule) {
         String rule = "{'action':'RestartAllContainers','exitCodes':{'operator':'In','values':[88]}}";
@@ -88,6 +105,7 @@ final class PodTemplate {
                                 ServerContainer.STARTUP_PERIOD_SECONDS,
                                 (spec.start().probeSeconds() - ServerContainer.STARTUP_DELAY_SECONDS)
                                         / ServerContainer.STARTUP_PERIOD_SECONDS);
-        return readiness + (spec.start().hasProbe() ? startup : "");
+        String liveness = ",'livenessProbe':{'httpGet':{'port':8080},'periodSeconds':%d,'timeoutSeconds':5,'failureThreshold':%d}".formatted(ServerContainer.LIVENESS_PERIOD_SECONDS, spec.shape().livenessSeconds() / ServerContainer.LIVENESS_PERIOD_SECONDS);
+ return readiness + (spec.start().hasProbe() ? startup : "") + (spec.shape().livenessSeconds() > 0 ? liveness : "");
     }
 }

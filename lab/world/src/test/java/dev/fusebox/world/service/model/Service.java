@@ -1,5 +1,6 @@
 package dev.fusebox.world.service.model;
 
+import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.fusebox.operator.kubernetes.ApiServerModel;
 import dev.fusebox.world.cluster.SimNode;
@@ -27,6 +28,7 @@ public final class Service implements AutoCloseable {
     public final ServiceSpec spec;
     public final BudgetController budget;
     public final Network network = new Network(this);
+ public final Neighbours neighbours = new Neighbours(this);
 
     /** The Service of all members, and then that of the primary if there is one. */
     public final List<Endpoints> endpoints = new ArrayList<>();
@@ -47,6 +49,7 @@ public final class Service implements AutoCloseable {
     private final Instant origin;
     private final WorkloadObject workload = new WorkloadObject(this);
     private final Runnable controller;
+ private final Placement placement = new Placement(this);
     private final List<ServicePod> everyPod = new ArrayList<>();
     private final Set<String> damagedVolumes = new HashSet<>();
     private final Map<SimNode, Double> notReadySince = new HashMap<>();
@@ -62,7 +65,11 @@ public final class Service implements AutoCloseable {
         this.hasFusebox = hasFusebox;
         origin = world.wall().minusNanos(World.nanos(world.now()));
         budget = new BudgetController(this);
-        controller = spec.isStatefulSet() ? new StatefulSetController(this) : new DeploymentController(this);
+        controller = switch (spec.kind()) {
+ case ORDERED_STATEFUL_SET, PARALLEL_STATEFUL_SET -> new StatefulSetController(this);
+ case DEPLOYMENT -> new DeploymentController(this);
+ case DAEMON_SET -> new DaemonSetController(this);
+};
         endpoints.add(new Endpoints(this, NAME, pod -> true));
         if (spec.setting().hasPrimary()) {
             endpoints.add(new Endpoints(this, NAME + "-primary", pod -> pod.index == 0));
@@ -79,7 +86,7 @@ public final class Service implements AutoCloseable {
             world.api.store(
                     GROUP_PATH,
                     "{'metadata':{'name':'%1$s','namespace':'%1$s','uid':'uid-group','generation':1},'spec':%2$s}"
-                            .formatted(NAME, spec.group().json(spec.setting().detectsQuickly())));
+                            .formatted(NAME, spec.group().json(spec.setting().detectsQuickly(), spec.shape().actsOnPeersOnly())));
         } else {
             world.operators.close();
         }
@@ -95,7 +102,10 @@ public final class Service implements AutoCloseable {
         return wanted;
     }
 
-    public int quorum() {
+    /** Returns whether a pod of the workload fits no node. */
+ public boolean lacksRoom() { return placement.hasPendingPod(); }
+
+ public int quorum() {
         return wanted / 2 + 1;
     }
 
@@ -120,21 +130,21 @@ public final class Service implements AutoCloseable {
         changed = true;
     }
 
-    /** Damages the pod's volume. A StatefulSet's volume outlives its pod, and a Deployment's does not. */
+    /** Damages the pod's volume. It outlives its pod, except in a Deployment. */
     public void damage(ServicePod pod) {
-        damagedVolumes.add(pod.name);
+        damagedVolumes.add(volume(pod));
         pod.crash();
     }
 
     /** Switches the node off, until {@link SimNode#powerOn}. */
     public void powerOff(SimNode node) {
         node.powerOff();
-        pods.stream().filter(pod -> pod.node == node).forEach(ServicePod::powerOff);
+        selected().filter(pod -> pod.node == node).forEach(ServicePod::powerOff);
     }
 
-    /** Evicts the pod if the budget allows it, as a drain does. */
+    /** Evicts the pod if the budget allows it, as a drain does. That leaves the pods of a DaemonSet alone. */
     public void tryEviction(ServicePod pod) {
-        if (budget.allowsEviction(pod)) {
+        if (spec.kind() != ServiceSpec.Kind.DAEMON_SET && budget.allowsEviction(pod)) {
             world.api.model.post(pod.object.path + "/eviction", Map.of());
         }
     }
@@ -158,8 +168,9 @@ public final class Service implements AutoCloseable {
     }
 
     boolean isDamaged(ServicePod pod) {
-        return damagedVolumes.contains(pod.name);
-    }
+        return damagedVolumes.contains(volume(pod)); }
+
+ private String volume(ServicePod pod) { return spec.hasStableMembers() && pod.role == Role.MEMBER ? NAME + pod.index : pod.name; }
 
     /** Returns whether a server that has loaded its data may finish its start. */
     boolean admits(Server joining) {
@@ -172,22 +183,26 @@ public final class Service implements AutoCloseable {
                         >= Math.min(quorum(), wanted - 1);
     }
 
-    /** Creates a pod on the node that has the fewest. */
-    void createPod(String name, int index, int itsRevision) {
-        SimNode node = world.nodes.stream()
-                .filter(SimNode::takesPods)
-                .min(Comparator.comparingLong(
-                        each -> pods.stream().filter(pod -> pod.node == each).count()))
-                .orElseThrow();
-        ServicePod pod = new ServicePod(this, name, index, itsRevision, node, nextInitHangs);
-        nextInitHangs = false;
-        everyPod.add(pod);
-        List<ServicePod> more = new ArrayList<>(pods);
-        more.add(pod);
-        pods = List.copyOf(more);
-        pod.object.create();
-        network.update();
-    }
+    /** Creates a member's pod. The controller must ask again while it fits no node. */
+ void createPod(String name, int index, int itsRevision) {
+  placement.place(name, index, itsRevision).ifPresent(node -> {
+   ServicePod pod = new ServicePod(this, Role.MEMBER, name, index, itsRevision, node, nextInitHangs);
+   nextInitHangs = false;
+   pods = Stream.concat(pods.stream(), Stream.of(pod)).toList();
+   create(pod);
+  });
+ }
+
+ void create(ServicePod pod) {
+  everyPod.add(pod);
+  pod.object.create();
+  network.update();
+ }
+
+ /** Returns the pods that have a node, and that the group's selector takes in. */
+ Stream<ServicePod> selected() {
+  return Stream.concat(pods.stream(), neighbours.pods().stream());
+ }
 
     void marked(ServicePod pod, Mark mark) {
         world.log("FUSEBOX marks " + pod + " with " + mark.reason);
@@ -217,9 +232,7 @@ public final class Service implements AutoCloseable {
                         .filter(pod -> !pod.object.path.equals(change.path()))
                         .toList();
             }
-            pods.stream()
-                    .filter(pod -> pod.object.path.equals(change.path()))
-                    .forEach(pod -> pod.object.onChange(change.after()));
+            selected().filter(pod -> pod.object.path.equals(change.path())).forEach(pod -> pod.object.onChange(change.after()));
             world.after(0.01, budget::store);
             world.after(0.02, () -> endpoints.forEach(Endpoints::store));
         }
@@ -227,10 +240,9 @@ public final class Service implements AutoCloseable {
 
     private void sync() {
         world.nodes.forEach(this::controlNode);
-        pods.forEach(ServicePod::sync);
-        if (changed) {
+        selected().forEach(ServicePod::sync); if (changed || lacksRoom()) {
             changed = false;
-            controller.run();
+            placement.run(controller);
             workload.store();
             budget.store();
         }
@@ -246,7 +258,7 @@ public final class Service implements AutoCloseable {
         Double since = notReadySince.putIfAbsent(node, now());
         if (since == null) {
             its.forEach(pod -> pod.object.markNotReady());
-        } else if (now() - since >= TOLERATION_SECONDS) {
+        } else if (now() - since >= TOLERATION_SECONDS && spec.kind() != ServiceSpec.Kind.DAEMON_SET) {
             its.forEach(this::delete);
         }
     }

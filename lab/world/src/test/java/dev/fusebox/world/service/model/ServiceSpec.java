@@ -5,7 +5,11 @@ import java.util.List;
 
 /** What the owner of a service has written into its manifests, and how its server starts. */
 public record ServiceSpec(
-        Kind kind, int members, Start start, Readiness readiness, Budget budget, Group group, Setting setting) {
+        Kind kind, int members, Start start, Readiness readiness, Budget budget, Group group, Setting setting, Shape shape) {
+    public ServiceSpec(Kind kind, int members, Start start, Readiness readiness, Budget budget, Group group, Setting setting) {
+        this(kind, members, start, readiness, budget, group, setting, Shape.PLAIN);
+    }
+
     public ServiceSpec(Kind kind, int members, Start start, Readiness readiness, Budget budget, Group group) {
         this(kind, members, start, readiness, budget, group, new Setting(false, false, 0));
     }
@@ -24,7 +28,8 @@ public record ServiceSpec(
     public enum Kind {
         ORDERED_STATEFUL_SET,
         PARALLEL_STATEFUL_SET,
-        DEPLOYMENT
+        DEPLOYMENT,
+ DAEMON_SET
     }
 
     /**
@@ -98,7 +103,7 @@ public record ServiceSpec(
         public static final int CHECK_FAILURES = 3;
 
         /** Returns the spec. */
-        String json(boolean detectsQuickly) {
+        String json(boolean detectsQuickly, boolean actsOnPeersOnly) {
             List<String> detection = new ArrayList<>();
             String check = "'httpGet':{'port':" + Server.PORT + ",'path':'/healthz'}";
             if (!detectsQuickly) {
@@ -113,18 +118,23 @@ public record ServiceSpec(
             }
             return """
                     {'selector':{'matchLabels':{'app':'%s'}},'minMembers':2,'detection':{%s},
-                     'remediation':{'mode':'Enforce','podAction':'%s','nodeAction':'%s','patienceSeconds':%d%s}}
+                     'remediation':{'mode':'Enforce','podAction':'%s','nodeAction':'%s','patienceSeconds':%d,
+                     'actOnPeersOnly':%b%s}}
                     """.formatted(
                             Service.NAME,
                             String.join(",", detection),
                             evicts ? "Evict" : "Restart",
                             cordons ? "Cordon" : "None",
-                            patienceSeconds,
-                            allowsStorms ? ",'maxUnhealthy':'100%'" : "");
+                            patienceSeconds, actsOnPeersOnly, allowsStorms ? ",'maxUnhealthy':'100%'" : "");
         }
     }
 
     public boolean isStatefulSet() {
+        return kind == Kind.ORDERED_STATEFUL_SET || kind == Kind.PARALLEL_STATEFUL_SET;
+    }
+
+    /** Returns whether a member's new pod has its index and its volume, and comes only when the old pod has gone. */
+    public boolean hasStableMembers() {
         return kind != Kind.DEPLOYMENT;
     }
 

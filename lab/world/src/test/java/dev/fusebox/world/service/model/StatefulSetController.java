@@ -39,13 +39,9 @@ record StatefulSetController(Service service) implements Runnable {
 
     private void update() {
         for (int ordinal = service.wanted() - 1; ordinal >= 0; ordinal--) {
-            ServicePod pod = pod(ordinal).orElseThrow();
-            if (pod.revision != service.revision()) {
-                service.delete(pod);
-            }
-            if (!isAvailable(pod)) {
-                return;
-            }
+            Optional<ServicePod> pod = pod(ordinal);
+ pod.filter(old -> old.revision != service.revision()).ifPresent(service::delete);
+ if (pod.filter(StatefulSetController::isAvailable).isEmpty()) { return; }
         }
     }
 

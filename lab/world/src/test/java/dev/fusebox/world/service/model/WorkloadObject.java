@@ -22,6 +22,9 @@ final class WorkloadObject {
 
     /** Stores the object if it has changed. */
     void store() {
+ if (service.spec.kind() == ServiceSpec.Kind.DAEMON_SET) {
+ // The operator reads no DaemonSet.
+ return; }
         List<ServicePod> live =
                 service.pods().stream().filter(pod -> !pod.isDeleted()).toList();
         String status = """
@@ -52,7 +55,7 @@ final class WorkloadObject {
         return switch (service.spec.kind()) {
             case ORDERED_STATEFUL_SET -> "'podManagementPolicy':'OrderedReady'";
             case PARALLEL_STATEFUL_SET -> "'podManagementPolicy':'Parallel'";
-            case DEPLOYMENT ->
+            case DEPLOYMENT, DAEMON_SET ->
                 "'strategy':{'type':'RollingUpdate','rollingUpdate':{'maxSurge':'25%','maxUnavailable':'25%'}}";
         };
     }

@@ -95,14 +95,13 @@ final class DeadlineReferee {
         Symptom symptom = symptoms.all().get(pod);
         return symptom == Symptom.FAILED_CHECK
                 || symptom == Symptom.LOST_NODE
-                || (!pod.isDeleted() && (pod.initSeconds() >= 0 || (pod.isDamaged() && group.checks())));
+                || (!pod.isDeleted() && (pod.isStranded() || pod.initSeconds() >= 0 || (pod.isDamaged() && group.checks())));
     }
 
     private int stallSeconds(ServicePod pod) {
-        if (pod.initSeconds() >= 0) {
-            return Waits.INIT_SECONDS + Waits.SLACK_SECONDS;
+        if (pod.initSeconds() >= 0 && !pod.isStranded()) { return Waits.INIT_SECONDS + Waits.SLACK_SECONDS;
         }
-        int crashLoop = pod.isDamaged() ? service.spec.start().initSeconds() + CRASH_LOOP_SECONDS : 0;
+        int crashLoop = pod.isDamaged() || pod.isStranded() ? service.spec.start().initSeconds() + CRASH_LOOP_SECONDS : 0;
         return crashLoop + group.patienceSeconds() + Waits.LONGEST_SECONDS + Waits.PAUSE_SECONDS + Waits.SLACK_SECONDS;
     }
 
@@ -110,7 +109,7 @@ final class DeadlineReferee {
         return symptoms.all().get(pod) == Symptom.FAILED_CHECK
                 && pod.main
                         .server()
-                        .filter(server -> Double.isInfinite(server.impairedUntil()))
+                        .filter(server -> Double.isInfinite(server.impairedUntil())).filter(server -> !server.hangs() || service.spec.shape().livenessSeconds() == 0)
                         .isPresent();
     }
 
@@ -129,7 +128,7 @@ final class DeadlineReferee {
                 || mustWait()
                 || pod.hasDisturbedAgent()
                 || pod.node.kubeletSilent
-                || budgetForbids(pod)
+                || rightsForbid() || budgetForbids(pod)
                 || quorumForbids(pod, others)
                 || endpointForbids(pod, clocks)) {
             waitFor(clocks, 0);
@@ -172,10 +171,7 @@ final class DeadlineReferee {
                 .anyMatch(other -> symptoms.hadFaultWithin(other, CRASH_SECONDS)
                         || (other.serves() && other.agentSeconds() < CRASH_SECONDS));
         return (anotherFails && !group.allowsStorms() && !outlasted)
-                || service.world.nodes.stream()
-                                .filter(node -> !node.reachesApi())
-                                .count()
-                        > 1
+                || (evicts() && service.world.nodes.stream().filter(node -> !node.reachesApi()).count() > 1)
                 || agents < 0.6 * service.pods().size();
     }
 
@@ -185,10 +181,12 @@ final class DeadlineReferee {
                 || situation.hasSpentActions();
     }
 
-    private boolean budgetForbids(ServicePod pod) {
-        boolean evicts = group.evicts() || !group.restartRule();
-        return service.budget.needs(pod) || (evicts && !service.budget.allowsEviction(pod));
-    }
+    private boolean evicts() { return group.evicts() || !group.restartRule(); }
+
+ /** A restart in place may strand a pod with an init container, so it needs the right to evict too. */
+ private boolean rightsForbid() { return !service.spec.shape().mayEvict() && (evicts() || service.spec.start().initSeconds() > 0); }
+
+ private boolean budgetForbids(ServicePod pod) { return service.budget.needs(pod) || (evicts() && !service.budget.allowsEviction(pod)); }
 
     private boolean endpointForbids(ServicePod pod, Clocks clocks) {
         return pod.serves()

@@ -33,7 +33,7 @@ final class KnownFailures {
     void sample() {
         failed.addAll(symptoms.all().keySet());
         List<ServicePod> back = service.pods().stream().filter(this::isBack).toList();
-        if (service.spec.isStatefulSet()) {
+        if (service.spec.hasStableMembers()) {
             failed.removeIf(
                     pod -> pod.index >= service.wanted() || back.stream().anyMatch(other -> other.index == pod.index));
         } else {

@@ -1,5 +1,10 @@
 package dev.fusebox.world.service.referee;
 
+import dev.fusebox.world.cluster.SimNode;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.HashSet;
+import java.util.Set;
 import dev.fusebox.world.service.model.Server;
 import dev.fusebox.world.service.model.Service;
 import dev.fusebox.world.service.model.ServicePod;
@@ -11,12 +16,23 @@ final class RepairReferee {
     /** The manual calls it a crash loop after this many restarts. */
     private static final int CRASH_LOOP_RUNS = 3;
 
-    private final Service service;
+    /** A pod whose agent has started this long ago should have joined its group. */
+ private static final int JOIN_SECONDS = 240;
+
+ private final Service service;
     private final Symptoms symptoms;
-    private final BiConsumer<Rule, String> violation;
+    private final Situation situation; private final StoredConditions conditions; private final BiConsumer<Rule, String> violation;
+ private final Set<ServicePod> everReached = new HashSet<>();
+
+ /** The nodes from which Fusebox has evicted a pod that clients could not reach. */
+ private final Set<SimNode> leftNodes = new HashSet<>();
+
+ /** For each pod that has come to such a node and is not reached either, how long its init container has been done. */
+ private final Map<ServicePod, Integer> unhelpedSeconds = new HashMap<>();
+
     private int quorumsAfterLongestDelay;
 
-    RepairReferee(Service service, Symptoms symptoms, BiConsumer<Rule, String> violation) {
+    RepairReferee(Service service, Symptoms symptoms, Situation situation, StoredConditions conditions, BiConsumer<Rule, String> violation) { this.situation = situation; this.conditions = conditions;
         this.service = service;
         this.symptoms = symptoms;
         this.violation = violation;
@@ -27,8 +43,26 @@ final class RepairReferee {
         return quorumsAfterLongestDelay;
     }
 
-    void onRepair(ServicePod pod, String action) {
+    /** Is called once per second. */
+ void sample() {
+  for (ServicePod pod : service.pods()) {
+   if (pod.isReachable()) { everReached.add(pod); }
+   boolean waits = isUnhelped(pod) && !pod.isDeleted() && pod.initSeconds() < 0 && situation.leadingSeconds() > 0;
+   unhelpedSeconds.put(pod, waits ? unhelpedSeconds.getOrDefault(pod, 0) + 1 : 0);
+   if (unhelpedSeconds.getOrDefault(pod, 0) > JOIN_SECONDS && !conditions.isStalled()) {
+     violation.accept(Rule.NOT_STALLED, "the repair that brought " + pod + " has not helped");
+   }
+  }
+ }
+
+ private boolean isUnhelped(ServicePod pod) {
+  return leftNodes.contains(pod.node) && pod.node.reachesApi() && !everReached.contains(pod);
+ }
+
+ void onRepair(ServicePod pod, String action) {
         String repair = "Fusebox " + action + " " + pod;
+ if (isUnhelped(pod)) { violation.accept(Rule.REPEATS_A_REPAIR, repair + " from " + pod.node + " again"); }
+ if (!pod.isReachable() && pod.node.reachesApi()) { leftNodes.add(pod.node); }
         List<ServicePod> others = service.pods().stream()
                 .filter(other -> other != pod && !other.isDeleted())
                 .toList();
@@ -39,7 +73,7 @@ final class RepairReferee {
         if (pod.serves()) {
             judgeQuorum(pod, others, repair);
         }
-        if (pod.isDamaged() || symptoms.wasUnwellWithin(pod, Symptoms.CHECK_SECONDS)) {
+        if (pod.isDamaged() || pod.isStranded() || symptoms.wasUnwellWithin(pod, Symptoms.CHECK_SECONDS)) {
             return;
         }
         if (pod.serves()) {

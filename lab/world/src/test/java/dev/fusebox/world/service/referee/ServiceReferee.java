@@ -24,7 +24,7 @@ public final class ServiceReferee {
         StoredConditions stored = new StoredConditions(service.world);
         symptoms = new Symptoms(service);
         situation = new Situation(service);
-        repairs = new RepairReferee(service, symptoms, this::violation);
+        repairs = new RepairReferee(service, symptoms, situation, stored, this::violation);
         deadlines = new DeadlineReferee(service, symptoms, situation, stored, this::violation);
         conditions = new ConditionsReferee(service, symptoms, situation, stored, this::violation);
         marks = new MarkReferee(service, this::violation);
@@ -67,7 +67,25 @@ public final class ServiceReferee {
         return excused;
     }
 
-    /** Returns how often Fusebox has marked a pod, renewals included. */
+    /**
+     * Compares the service's end with that of its twin.
+     *
+     * @param quorumSecondsGained how much longer the service has had its quorum
+     */
+ public void compareEnds(Service twin, int quorumSecondsGained) {
+  if (quorumSecondsGained < -Waits.SLACK_SECONDS) {
+    violation(Rule.LOSES_QUORUM_TIME, "the twin has had its quorum for " + -quorumSecondsGained + " s longer");
+  }
+  if (serving(service) < serving(twin)) {
+    violation(Rule.STAYS_DOWN, serving(service) + " members serve, and " + serving(twin) + " in the twin");
+  }
+ }
+
+ private static long serving(Service service) {
+  return Math.min(service.wanted(), service.pods().stream().filter(ServicePod::serves).count());
+ }
+
+ /** Returns how often Fusebox has marked a pod, renewals included. */
     public int marks() {
         return marks.marks();
     }
@@ -95,7 +113,7 @@ public final class ServiceReferee {
     private void sample() {
         symptoms.sample();
         situation.sample();
-        marks.sample();
+        marks.sample(); repairs.sample();
         deadlines.sample();
         conditions.sample();
     }

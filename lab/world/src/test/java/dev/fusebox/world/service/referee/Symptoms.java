@@ -61,7 +61,7 @@ final class Symptoms {
     /** Returns whether the member has had a fault within that time, with or without a symptom. */
     boolean hadFaultWithin(ServicePod pod, int seconds) {
         double since = service.now() - seconds;
-        return pod.isDamaged() || pod.main.isDown() || pod.main.crashedAt() > since || wasUnwellWithin(pod, seconds);
+        return pod.isDamaged() || pod.isStranded() || pod.main.isDown() || pod.main.crashedAt() > since || wasUnwellWithin(pod, seconds);
     }
 
     /** Returns whether the member has hung, been slow, or been out of reach within that time. */
@@ -74,7 +74,7 @@ final class Symptoms {
 
     /** Returns whether the workload needs this pod, or needs it gone to create its replacement. */
     boolean matters(ServicePod pod) {
-        return service.spec.isStatefulSet() ? pod.index < service.wanted() : !pod.isDeleted();
+        return service.spec.hasStableMembers() ? pod.index < service.wanted() : !pod.isDeleted();
     }
 
     private void show(ServicePod pod, Symptom symptom) {
@@ -98,7 +98,7 @@ final class Symptoms {
         if (pod.isDeleted()) {
             return Optional.empty();
         }
-        if (pod.main.isDown() && pod.node.reachesApi()) {
+        if ((pod.main.isDown() || pod.isStranded()) && pod.node.reachesApi()) {
             return Optional.of(Symptom.CRASH);
         }
         return pod.main.server().filter(server -> failsCheck(pod, server)).map(server -> Symptom.FAILED_CHECK);
