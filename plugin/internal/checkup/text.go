@@ -35,21 +35,22 @@ func allFaults(outcome summary.Fault) []summary.Fault {
 
 // Text has the set-up and the faults of each forecast, then notes and problems, and last what could not be found out.
 func (r Report) Text() string {
-	text := r.line("", r.Kind+" "+r.Namespace+"/"+r.Name)
+	var text strings.Builder
+	text.WriteString(r.line("", r.Kind+" "+r.Namespace+"/"+r.Name))
 	for _, each := range r.Forecasts {
-		text += r.setUpText(each) + "\n" + r.faultsText(each.Faults) + "\n"
+		text.WriteString(r.setUpText(each) + "\n" + r.faultsText(each.Faults) + "\n")
 	}
 	for _, note := range r.Notes {
-		text += r.line("", note) + "\n"
+		text.WriteString(r.line("", note) + "\n")
 	}
-	text += r.problemsText()
+	text.WriteString(r.problemsText())
 	if len(r.Unknown) > 0 {
-		text += "\nThis check could not find out:\n"
+		text.WriteString("\nThis check could not find out:\n")
 	}
 	for _, sentence := range r.Unknown {
-		text += r.line("  - ", sentence)
+		text.WriteString(r.line("  - ", sentence))
 	}
-	return text
+	return text.String()
 }
 
 func (r Report) line(head, text string) string { return terminal.Hanging(head, text, r.width) }
@@ -92,12 +93,12 @@ func (r Report) faultsText(faults []summary.Fault) string {
 		}
 		noticedWidth = max(noticedWidth, len(row[1]))
 	}
-	text := ""
+	var text strings.Builder
 	for _, row := range rows {
 		head := fmt.Sprintf("%-*s  %-*s  ", faultWidth, terminal.Line(row[0]), noticedWidth, terminal.Line(row[1]))
-		text += r.line(head, row[2])
+		text.WriteString(r.line(head, row[2]))
 	}
-	return text
+	return text.String()
 }
 
 func (r Report) problemsText() string {

@@ -25,7 +25,7 @@ func (c *Client) InjectsAgent(ctx context.Context, namespace string) (bool, erro
 // trialPod meets the Pod Security Standard "restricted", and has the limits that a quota may require.
 func trialPod() *corev1.Pod {
 	return &corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{GenerateName: "fusebox-check-", Labels: map[string]string{"fusebox.dev/inject": "true"}},
+		GenerateName: "fusebox-check-", Labels: map[string]string{"fusebox.dev/inject": "true"},
 		Spec: corev1.PodSpec{Containers: []corev1.Container{{
 			Name:  "check",
 			Image: "example.invalid/never-pulled:1",

@@ -88,11 +88,11 @@ func (c *checklist) add(result, subject, detail string) {
 }
 
 func (c *checklist) Text() string {
-	text := ""
+	var text strings.Builder
 	for _, f := range c.Checks {
-		text += terminal.Sentence(strings.TrimSuffix(fmt.Sprintf("%-8s %s: %s", f.Result, f.Subject, f.Detail), ": "), c.width)
+		text.WriteString(terminal.Sentence(strings.TrimSuffix(fmt.Sprintf("%-8s %s: %s", f.Result, f.Subject, f.Detail), ": "), c.width))
 	}
-	return text
+	return text.String()
 }
 
 func (c *checklist) kubernetes(ctx context.Context) error {

@@ -49,9 +49,9 @@ func withFeed(t *testing.T, sizes []int, test func(*testing.T, *fakeAPI, *Feed))
 			api.objects[""] = append(api.objects[""], groupObject(name))
 			for rank := range size {
 				api.objects["app="+name] = append(api.objects["app="+name], &corev1.Pod{
-					ObjectMeta: metav1.ObjectMeta{Namespace: "ml", Name: fmt.Sprint(name, rank)},
-					Spec:       corev1.PodSpec{InitContainers: []corev1.Container{{Name: "fusebox-agent"}}},
-					Status:     corev1.PodStatus{Phase: corev1.PodRunning},
+					Namespace: "ml", Name: fmt.Sprint(name, rank),
+					Spec:   corev1.PodSpec{InitContainers: []corev1.Container{{Name: "fusebox-agent"}}},
+					Status: corev1.PodStatus{Phase: corev1.PodRunning},
 				})
 			}
 		}

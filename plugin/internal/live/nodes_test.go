@@ -9,7 +9,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/watch"
 
@@ -44,7 +43,7 @@ func withNodes(t *testing.T, test func(t *testing.T, nodeAPI *fakeAPI, feed *Fee
 }
 
 func nodeObject(name string, annotations map[string]string) *corev1.Node {
-	return &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: name, Annotations: annotations}}
+	return &corev1.Node{Name: name, Annotations: annotations}
 }
 
 func TestOverviewGetsOnlyNodesWithARecordAndThenOnlyTheirChanges(t *testing.T) {

@@ -142,22 +142,22 @@ func dropColumn(rows [][]string, title string) {
 }
 
 func (c Cost) notes() string {
-	var text string
+	var text strings.Builder
 	var unmeasured []string
 	for _, g := range c.Groups {
 		name := g.Namespace + "/" + g.Name
 		if !g.HungSince.IsZero() {
-			text += terminal.Sentence(name+" has hung since "+g.HungSince.Format(time.RFC3339)+".", c.view.Width)
+			text.WriteString(terminal.Sentence(name+" has hung since "+g.HungSince.Format(time.RFC3339)+".", c.view.Width))
 		}
 		if g.LowerLimit {
 			unmeasured = append(unmeasured, name)
 		}
 	}
 	if len(unmeasured) > 0 {
-		text += terminal.Sentence("The time lost is a lower limit where Fusebox did not see the job's progress: "+
-			strings.Join(unmeasured, ", ")+".", c.view.Width)
+		text.WriteString(terminal.Sentence("The time lost is a lower limit where Fusebox did not see the job's progress: "+
+			strings.Join(unmeasured, ", ")+".", c.view.Width))
 	}
-	return text
+	return text.String()
 }
 
 func (l loss) cells(name, last, since string) []string {

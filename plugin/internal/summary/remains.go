@@ -1,6 +1,8 @@
 package summary
 
 import (
+	"strings"
+
 	corev1 "k8s.io/api/core/v1"
 
 	"fusebox.dev/plugin/internal/terminal"
@@ -21,14 +23,15 @@ func NewRemains(namespace, name string, events []corev1.Event, view View) Remain
 
 // Text names an event's object whenever that differs from the one before.
 func (r Remains) Text() string {
-	text := terminal.Sentence(r.Name+" has no group now. These events of the last hour remain:", r.view.Width)
+	var text strings.Builder
+	text.WriteString(terminal.Sentence(r.Name+" has no group now. These events of the last hour remain:", r.view.Width))
 	object := ""
 	for _, e := range r.Events {
 		if e.Object != object {
 			object = e.Object
-			text += "\n" + object + ":\n"
+			text.WriteString("\n" + object + ":\n")
 		}
-		text += e.text(r.view.Width)
+		text.WriteString(e.text(r.view.Width))
 	}
-	return text
+	return text.String()
 }

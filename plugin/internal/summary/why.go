@@ -148,11 +148,11 @@ func (w Why) progress() []string {
 }
 
 func (w Why) conditions(types ...string) string {
-	text := ""
+	var text strings.Builder
 	for _, c := range w.group.Status.Conditions {
 		if slices.Contains(types, c.Type) && (c.Type != "Stalled" || c.Status == "True") {
-			text += terminal.Sentence(c.Reason+": "+w.namingCrashes(c.Message), w.view.Width)
+			text.WriteString(terminal.Sentence(c.Reason+": "+w.namingCrashes(c.Message), w.view.Width))
 		}
 	}
-	return text
+	return text.String()
 }

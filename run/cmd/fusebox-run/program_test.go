@@ -52,7 +52,7 @@ func TestExitCodeIsTheCommandsOr125To127WhenItCannotRun(t *testing.T) {
 		{"--wait 10 true", 125, "such as 500ms, 10s or 5m"},
 	} {
 		var words []string
-		for _, word := range strings.Fields(strings.ReplaceAll(c.words, "\t", "~")) {
+		for word := range strings.FieldsSeq(strings.ReplaceAll(c.words, "\t", "~")) {
 			words = append(words, strings.ReplaceAll(word, "~", " "))
 		}
 		r := prepare(t, agenttest.Start(t, agenttest.GroupOfThree(4)).Endpoint, words...).start(t)

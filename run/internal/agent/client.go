@@ -169,8 +169,7 @@ func (c Client) call(ctx context.Context, method, path, body string, timeout tim
 
 // IsFinal returns whether a retry cannot help.
 func IsFinal(err error) bool {
-	var statusErr StatusError
-	if errors.As(err, &statusErr) {
+	if statusErr, ok := errors.AsType[StatusError](err); ok {
 		return statusErr.Status != 429 && statusErr.Status != 504
 	}
 	return errors.Is(err, errNotAnAgent)

@@ -111,7 +111,7 @@ func TestFenceIsBoundedOnlyUnderABuiltInProfileForACommandWithRanksOfItsOwn(t *t
 		{"training", stated, "-- sh -c work $FUSEBOX_RANK", 0},
 	} {
 		variables := map[string]string{ProfileVariable: c.profile}
-		for _, variable := range strings.Fields(c.variables) {
+		for variable := range strings.FieldsSeq(c.variables) {
 			name, value, _ := strings.Cut(variable, "=")
 			variables[name] = value
 		}

@@ -81,7 +81,7 @@ func (r *recorders) expect(want ...string) {
 		return strings.Count(string(text), ":asked") == r.asked
 	})
 	var got []string
-	for _, line := range strings.Fields(string(text)) {
+	for line := range strings.FieldsSeq(string(text)) {
 		if name, is := strings.CutSuffix(line, ":term"); is {
 			got = append(got, name)
 		}

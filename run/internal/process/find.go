@@ -80,16 +80,14 @@ func checkExecutable(file string) error {
 }
 
 func startError(file string, err error) StartError {
-	var known StartError
-	if errors.As(err, &known) {
+	if known, ok := errors.AsType[StartError](err); ok {
 		return known
 	}
 	code := exitNotExecutable
 	if errors.Is(err, os.ErrNotExist) || errors.Is(err, syscall.ENOTDIR) {
 		code = exitNotFound
 	}
-	var reason syscall.Errno
-	if errors.As(err, &reason) {
+	if reason, ok := errors.AsType[syscall.Errno](err); ok {
 		err = reason
 	}
 	return StartError{code, fmt.Sprintf("%s: %v", file, err)}

@@ -42,7 +42,7 @@ func TestControllersPortAndSizeAreKeptOnlyWithItsRanks(t *testing.T) {
 		world := World{Hosts: []string{"a", "b"}, ByController: c.byController}
 		conventions := Conventions{Torch: true, MasterPort: 29500, MasterPortChosen: c.portChosen}
 		got := world.Environment(strings.Fields(c.given), conventions)
-		for _, variable := range strings.Fields(c.want) {
+		for variable := range strings.FieldsSeq(c.want) {
 			if !slices.Contains(got, variable) {
 				t.Errorf("%+v: got %q", c, got)
 			}

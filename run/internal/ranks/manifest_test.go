@@ -30,7 +30,7 @@ func TestWrappedCommandKeepsTheManifestsWorldOnlyWhereThatIsConsistent(t *testin
 			names: []string{"w-a-0-0-xyz", "w-b-0-0-xyz"}, spansJobs: true,
 		}
 		got := world.Environment(strings.Fields(c.given), Conventions{Torch: true, WrappedLine: c.line})
-		for _, variable := range strings.Fields(c.want) {
+		for variable := range strings.FieldsSeq(c.want) {
 			if !slices.Contains(got, variable) {
 				t.Errorf("%s: %s is not among %q", name, variable, got)
 			}

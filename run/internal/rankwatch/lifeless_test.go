@@ -41,7 +41,7 @@ func TestLifelessTimeAfterAMinuteFollowsFromTheProbeAndTheKernel(t *testing.T) {
 	} {
 		kernel := &testingKernel{wakeRate: c.wakeRate}
 		clock, got := lifeClock{read: kernel.read}, time.Duration(0)
-		last := report{Rank: agent.Rank{State: c.state}, Excuse: c.excuse, PollsLock: c.pollsLock, at: time.Unix(0, 0)}
+		last := report{State: c.state, Excuse: c.excuse, PollsLock: c.pollsLock, at: time.Unix(0, 0)}
 		for ; kernel.second <= 60; kernel.second++ {
 			got = clock.lifeless([]report{last}, nil, time.Unix(kernel.second, 0))
 		}
@@ -68,8 +68,8 @@ func TestTimeWithoutReadingsIsNotLifeless(t *testing.T) {
 
 func TestRankThatHasLeftGivesWayToANewProcessOfThatRank(t *testing.T) {
 	table, now := newTable(nil, nil), time.Unix(0, 0)
-	table.put(1, report{Rank: agent.Rank{WorldSize: 2, PID: 1}, HasLeft: true}, now)
-	table.put(2, report{Rank: agent.Rank{WorldSize: 2, PID: 2}}, now)
+	table.put(1, report{WorldSize: 2, PID: 1, HasLeft: true}, now)
+	table.put(2, report{WorldSize: 2, PID: 2}, now)
 	if got := table.current(now); len(got) != 1 || got[0].PID != 2 {
 		t.Error(got)
 	}
@@ -79,7 +79,7 @@ func TestOnlyADescendantThatRepeatsItsAncestorsRankIsAHelper(t *testing.T) {
 	of := func(pid, rank int, ancestors ...int) report {
 		return report{Rank: agent.Rank{Rank: rank, WorldSize: 4, PID: pid}, ancestors: ancestors}
 	}
-	launcher := report{Rank: agent.Rank{PID: 1, State: "joining"}}
+	launcher := report{PID: 1, State: "joining"}
 	kept := []report{launcher, of(2, 0, 1), of(3, 1, 2, 1), of(4, 1, 1)}
 	if got := withoutHelpers(append(kept, of(6, 0, 5, 2, 1))); !reflect.DeepEqual(got, kept) {
 		t.Errorf("%+v", got)

@@ -55,7 +55,7 @@ func TestReportsAndLogLinesInAMinuteDependOnTheProcessesAndTheAgent(t *testing.T
 			var reports, lines atomic.Int32
 			table := newTable(func(int) (bool, bool) { return true, false }, func(string) { lines.Add(1) })
 			for id := range c.processes {
-				table.put(id, report{Rank: agent.Rank{State: "moving"}}, time.Now())
+				table.put(id, report{State: "moving"}, time.Now())
 			}
 			ctx, cancel := context.WithTimeout(t.Context(), time.Minute-time.Millisecond)
 			defer cancel()

@@ -39,7 +39,7 @@ func TestLeaveWaitsForAnAbsentAgentOnlyAsLongAsTheOtherMembersDo(t *testing.T) {
 		"the group is not patient":        {renewal: allIsWell, answers: 20 * s, ends: leaveTimeout, fails: true},
 	} {
 		synctest.Test(t, func(t *testing.T) {
-			p, failed := &stage{scene: scene{agentAwayUntil: c.lifelineBack}, begunAt: time.Now()}, false
+			p, failed := &stage{agentAwayUntil: c.lifelineBack, begunAt: time.Now()}, false
 			x := &execution{ctx: t.Context(), Supervisor: &Supervisor{
 				Group: stalledAgent{p, c.answers}, Lifeline: p, firstRenewal: c.renewal,
 				Log: func(string) { failed = true },
