@@ -37,6 +37,13 @@ groups:
         fusebox_failuregroup_stalled{group=%[1]q,namespace=%[2]q,exported_namespace=""}` $labels.group $labels.namespace | query -}}
         {{ first . | label "reason" }}: {{ first . | label "message" }} See
         {{- else }}The condition Stalled says what to do{{ end }}: kubectl describe fgrp {{ $labels.group }} -n {{ $labels.namespace }}
+  - alert: FuseboxBudgetExhausted
+    expr: label_replace(fusebox_failuregroup_budget_exhausted == 1, "namespace", "$1", "exported_namespace", "(.+)")
+    for: 1m
+    labels: {severity: warning}
+    annotations:
+      summary: "Group {{ $labels.namespace }}/{{ $labels.group }} has used up maxActions, and gets no further repair."
+      description: "Find the cause of its failures, and then run: kubectl fusebox resume {{ $labels.group }} -n {{ $labels.namespace }}"
   - alert: FuseboxCommandWithoutGroup
     expr: label_replace(fusebox_commands_without_group > 0, "namespace", "$1", "exported_namespace", "(.+)")
     for: 5m

@@ -26,6 +26,21 @@ tests:
   - {eval_time: 90m, alertname: FuseboxCertificateAgeing, exp_alerts: []}
   - {eval_time: 90m, alertname: FuseboxNodeHeld, exp_alerts: []}
   - {eval_time: 90m, alertname: FuseboxBreakerOpen, exp_alerts: []}
+- name: a healthy group that has used up its budget is not stalled, and has an alert of its own
+  interval: 1m
+  input_series:
+  - {series: 'fusebox_failuregroup_condition{namespace="team",group="store",condition="Stalled"}', values: "0x9"}
+  - {series: 'fusebox_failuregroup_budget_exhausted{namespace="team",group="store"}', values: "1x6 stale"}
+  alert_rule_test:
+  - {eval_time: 5m, alertname: FuseboxGroupStalled, exp_alerts: []}
+  - eval_time: 5m
+    alertname: FuseboxBudgetExhausted
+    exp_alerts:
+    - exp_labels: {severity: warning, namespace: team, group: store}
+      exp_annotations:
+        summary: "Group team/store has used up maxActions, and gets no further repair."
+        description: "Find the cause of its failures, and then run: kubectl fusebox resume store -n team"
+  - {eval_time: 8m, alertname: FuseboxBudgetExhausted, exp_alerts: []}
 - name: a scrape without honor_labels
   interval: 1m
   input_series:

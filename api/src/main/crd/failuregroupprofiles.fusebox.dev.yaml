@@ -139,8 +139,8 @@ spec:
                         minimum: 1.0
                         type: "integer"
                       grpc:
-                        description: "Calls grpc.health.v1.Health on 127.0.0.1; SERVING\
-                          \ passes."
+                        description: "Calls grpc.health.v1.Health on 127.0.0.1, or\
+                          \ the pod's address if that refuses; SERVING passes."
                         properties:
                           port:
                             description: "Port of the application. 1 to 65535."
@@ -151,7 +151,8 @@ spec:
                         - "port"
                         type: "object"
                       httpGet:
-                        description: "Sends a GET to 127.0.0.1; 200 to 399 passes."
+                        description: "Sends a GET to 127.0.0.1, or the pod's address\
+                          \ if that refuses; 200 to 399 passes."
                         properties:
                           path:
                             default: "/"
@@ -182,8 +183,9 @@ spec:
                           \ without one is a failed check. Write it as progress: {}."
                         type: "object"
                       tcpSocket:
-                        description: "Connects to 127.0.0.1. Without expect, an accepted\
-                          \ connection passes, even if the server hangs."
+                        description: "Connects to 127.0.0.1, or the pod's address\
+                          \ if that refuses. Without expect, an accepted connection\
+                          \ passes, even if the server hangs."
                         properties:
                           expect:
                             description: "Text that the first 4096 bytes of the answer\
@@ -453,17 +455,18 @@ spec:
                     description: "How long a node must be healthy before the operator\
                       \ removes its own cordon or taint, unless the node is opted\
                       \ out or under maintenance. The wait doubles with each relapse,\
-                      \ at most six times. The taints of replace and of unattended.namespaces\
-                      \ also have time limits of their own. 0 to 86400 s."
+                      \ at most six times, and ends when a member's pod fits no node.\
+                      \ The taints of replace and of unattended.namespaces also have\
+                      \ time limits of their own. 0 to 86400 s."
                     maximum: 86400.0
                     minimum: 0.0
                     type: "integer"
                   maxActions:
                     description: "Number of repairs allowed in windowSeconds. After\
-                      \ that, the group is Stalled until the annotation fusebox.dev/resume\
-                      \ has a new value; with replace, it only waits for the window\
-                      \ to pass. Each agent also counts its own restarts against it.\
-                      \ 0 to 1000."
+                      \ that, none is made until the annotation fusebox.dev/resume\
+                      \ has a new value, and the group is Stalled while it needs one;\
+                      \ with replace, it only waits for the window to pass. Each agent\
+                      \ also counts its own restarts against it. 0 to 1000."
                     maximum: 1000.0
                     minimum: 0.0
                     type: "integer"

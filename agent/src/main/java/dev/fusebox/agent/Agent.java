@@ -135,7 +135,7 @@ final class Agent {
                         new ReadinessFile(options.stateFolder()),
                         new AsideMark(options.stateFolder()),
                         new PassFile(options.stateFolder()),
-                        new ApplicationCheckClient(eventLoop),
+                        new ApplicationCheckClient(eventLoop, options.bind()),
                         new NodeLoad(Path.of("/proc"))::slowdown,
                         restart));
         PeerTransport peers = new PeerTransport(

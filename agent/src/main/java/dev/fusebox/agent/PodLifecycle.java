@@ -133,10 +133,20 @@ public final class PodLifecycle
         return supervision.reports().toBuilder()
                 .setChecksPassed(checks.allArmed())
                 .setChecksPending(checks.pending())
+                .setMiss(checks.pendingMiss().map(PodLifecycle::miss).orElse(SupervisorReports.Miss.MISS_UNSPECIFIED))
                 .setAnswersLate(checks.answersLate())
                 .setLastPassUnixMilliseconds(
                         checks.lastPass().map(Instant::toEpochMilli).orElse(0L))
                 .build();
+    }
+
+    private static SupervisorReports.Miss miss(CheckAttempt.Result result) {
+        return switch (result) {
+            case PASSED -> SupervisorReports.Miss.MISS_UNSPECIFIED;
+            case REFUSED -> SupervisorReports.Miss.REFUSED;
+            case TIMED_OUT -> SupervisorReports.Miss.TIMED_OUT;
+            case WRONG_ANSWER -> SupervisorReports.Miss.WRONG_ANSWER;
+        };
     }
 
     public Supervision supervision() {

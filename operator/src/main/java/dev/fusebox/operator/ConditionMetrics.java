@@ -39,6 +39,14 @@ record ConditionMetrics(
                 .labelNames("namespace", "group", "reason", "message")
                 .callback(this::stalls)
                 .register(registry);
+        GaugeWithCallback.builder()
+                .name("fusebox_failuregroup_budget_exhausted")
+                .help("1 while maxActions is used up, and repairs wait for a resume. Absent otherwise.")
+                .labelNames("namespace", "group")
+                .callback(gauge -> states.get().stream()
+                        .filter(group -> group.remediation().against().contains(Reason.BUDGET_EXHAUSTED))
+                        .forEach(group -> gauge.call(1, namespace(group.key()), name(group.key()))))
+                .register(registry);
     }
 
     private void conditions(GaugeWithCallback.Callback gauge) {

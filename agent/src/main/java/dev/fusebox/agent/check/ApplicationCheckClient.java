@@ -1,5 +1,6 @@
 package dev.fusebox.agent.check;
 
+import com.google.common.net.InetAddresses;
 import dev.fusebox.agent.pod.ApplicationCheck;
 import dev.fusebox.agent.wire.RawBytesMarshaller;
 import io.grpc.CallOptions;
@@ -12,10 +13,14 @@ import io.grpc.netty.NettyChannelBuilder;
 import io.netty.channel.EventLoop;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.SynchronousQueue;
@@ -25,10 +30,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
- * Runs HTTP, TCP and gRPC checks against the loopback address. Blocking sockets use a small, bounded thread pool, and
- * are closed at their deadline.
+ * Runs HTTP, TCP and gRPC checks against the loopback address, or against the pod's address if the loopback address
+ * refuses. Blocking sockets use a small, bounded thread pool, and are closed at their deadline.
  */
 public final class ApplicationCheckClient implements CheckAttempt {
+    private static final InetAddress LOOPBACK = InetAddress.ofLiteral("127.0.0.1");
     private static final int MAX_THREADS = 8;
     private static final int MAX_STATUS_LINE = 64;
     private static final int MAX_ANSWER_BYTES = 4_096;
@@ -42,8 +48,10 @@ public final class ApplicationCheckClient implements CheckAttempt {
 
     private final EventLoop eventLoop;
     private final ExecutorService blocking;
+    private final Optional<InetAddress> podAddress;
 
-    public ApplicationCheckClient(EventLoop eventLoop) {
+    public ApplicationCheckClient(EventLoop eventLoop, Optional<InetAddress> podAddress) {
+        this.podAddress = podAddress;
         this.eventLoop = eventLoop;
         this.blocking = new ThreadPoolExecutor(0, MAX_THREADS, 5, TimeUnit.SECONDS, new SynchronousQueue<>(), task -> {
             Thread thread = new Thread(task, "fusebox-check");
@@ -53,14 +61,35 @@ public final class ApplicationCheckClient implements CheckAttempt {
     }
 
     @Override
-    public void start(ApplicationCheck.Kind kind, int timeoutMilliseconds, Consumer<Boolean> healthy) {
+    public void start(ApplicationCheck.Kind kind, int timeoutMilliseconds, Consumer<Result> ended) {
+        // The kernel refuses at once, so the second attempt has the whole timeout.
+        ask(
+                LOOPBACK,
+                kind,
+                timeoutMilliseconds,
+                result -> podAddress
+                        .filter(_ -> result == Result.REFUSED)
+                        .ifPresentOrElse(
+                                address -> ask(address, kind, timeoutMilliseconds, ended), () -> ended.accept(result)));
+    }
+
+    private void ask(InetAddress host, ApplicationCheck.Kind kind, int timeoutMilliseconds, Consumer<Result> ended) {
         switch (kind) {
             case ApplicationCheck.HttpGet get ->
-                onSocket(get.port(), timeoutMilliseconds, healthy, socket -> respondsOk(socket, get));
+                onSocket(
+                        new InetSocketAddress(host, get.port()),
+                        timeoutMilliseconds,
+                        ended,
+                        socket -> respondsOk(socket, get));
             case ApplicationCheck.TcpPort tcp ->
-                onSocket(tcp.port(), timeoutMilliseconds, healthy, socket -> answers(socket, tcp));
-            case ApplicationCheck.GrpcPort grpc -> health(grpc.port(), timeoutMilliseconds, healthy);
-            case ApplicationCheck.Progress progress -> healthy.accept(false);
+                onSocket(
+                        new InetSocketAddress(host, tcp.port()),
+                        timeoutMilliseconds,
+                        ended,
+                        socket -> answers(socket, tcp));
+            case ApplicationCheck.GrpcPort grpc ->
+                health(new InetSocketAddress(host, grpc.port()), timeoutMilliseconds, ended);
+            case ApplicationCheck.Progress _ -> ended.accept(Result.WRONG_ANSWER);
         }
     }
 
@@ -68,46 +97,53 @@ public final class ApplicationCheckClient implements CheckAttempt {
         boolean with(Socket socket) throws IOException;
     }
 
-    private void onSocket(int port, int timeoutMilliseconds, Consumer<Boolean> healthy, SocketCheck check) {
+    private void onSocket(
+            InetSocketAddress address, int timeoutMilliseconds, Consumer<Result> ended, SocketCheck check) {
         Socket socket = new Socket();
         AtomicBoolean reported = new AtomicBoolean();
-        Consumer<Boolean> once = result -> {
+        Consumer<Result> once = result -> {
             if (reported.compareAndSet(false, true)) {
-                healthy.accept(result);
+                ended.accept(result);
             }
         };
         try {
             blocking.execute(() -> {
-                boolean result = runCheck(socket, port, timeoutMilliseconds, check);
+                Result result = runCheck(socket, address, timeoutMilliseconds, check);
                 eventLoop.execute(() -> once.accept(result));
             });
         } catch (RejectedExecutionException allBusy) {
             // Counts as a failed attempt: the threads are busy because earlier attempts got no response either.
-            once.accept(false);
+            once.accept(Result.TIMED_OUT);
             return;
         }
         eventLoop.schedule(
                 () -> {
                     close(socket);
-                    once.accept(false);
+                    once.accept(Result.TIMED_OUT);
                 },
                 timeoutMilliseconds,
                 TimeUnit.MILLISECONDS);
     }
 
-    private static boolean runCheck(Socket socket, int port, int timeoutMilliseconds, SocketCheck check) {
+    private static Result runCheck(
+            Socket socket, InetSocketAddress address, int timeoutMilliseconds, SocketCheck check) {
         try (socket) {
-            socket.connect(new InetSocketAddress("127.0.0.1", port), timeoutMilliseconds);
+            socket.connect(address, timeoutMilliseconds);
             socket.setSoTimeout(timeoutMilliseconds);
-            return check.with(socket);
-        } catch (IOException miss) {
-            return false;
+            return Result.ofAnswer(check.with(socket));
+        } catch (ConnectException _) {
+            return Result.REFUSED;
+        } catch (SocketTimeoutException _) {
+            return Result.TIMED_OUT;
+        } catch (IOException _) {
+            return Result.WRONG_ANSWER;
         }
     }
 
     private static boolean respondsOk(Socket socket, ApplicationCheck.HttpGet get) throws IOException {
-        String request = "GET " + get.path() + " HTTP/1.1\r\nHost: 127.0.0.1:" + get.port()
-                + "\r\nUser-Agent: fusebox-agent\r\nConnection: close\r\n\r\n";
+        String request =
+                "GET " + get.path() + " HTTP/1.1\r\nHost: " + InetAddresses.toUriString(socket.getInetAddress()) + ":"
+                        + get.port() + "\r\nUser-Agent: fusebox-agent\r\nConnection: close\r\n\r\n";
         socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
         byte[] start = socket.getInputStream().readNBytes("HTTP/1.1 200".length());
         String line = new String(start, 0, Math.min(start.length, MAX_STATUS_LINE), StandardCharsets.US_ASCII);
@@ -143,8 +179,8 @@ public final class ApplicationCheckClient implements CheckAttempt {
         }
     }
 
-    private void health(int port, int timeoutMilliseconds, Consumer<Boolean> healthy) {
-        ManagedChannel channel = NettyChannelBuilder.forAddress(new InetSocketAddress("127.0.0.1", port))
+    private void health(InetSocketAddress address, int timeoutMilliseconds, Consumer<Result> ended) {
+        ManagedChannel channel = NettyChannelBuilder.forAddress(address)
                 .usePlaintext()
                 .eventLoopGroup(eventLoop)
                 .channelType(NioSocketChannel.class)
@@ -166,7 +202,13 @@ public final class ApplicationCheckClient implements CheckAttempt {
                     @Override
                     public void onClose(Status status, Metadata trailers) {
                         channel.shutdownNow();
-                        healthy.accept(status.isOk() && serving);
+                        if (status.getCause() instanceof ConnectException) {
+                            ended.accept(Result.REFUSED);
+                        } else if (status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
+                            ended.accept(Result.TIMED_OUT);
+                        } else {
+                            ended.accept(Result.ofAnswer(status.isOk() && serving));
+                        }
                     }
                 },
                 new Metadata());

@@ -109,6 +109,14 @@ public final class ApplicationChecks {
         return running.values().stream().anyMatch(r -> !r.failures.armed());
     }
 
+    /** Returns why a check that has yet to succeed has last failed. */
+    public Optional<CheckAttempt.Result> pendingMiss() {
+        return running.values().stream()
+                .filter(r -> !r.failures.armed())
+                .flatMap(r -> r.latest.stream())
+                .findFirst();
+    }
+
     /** Returns whether the application misses a check only because it answers too late. */
     public boolean answersLate() {
         return running.values().stream().anyMatch(r -> r.answersLate);
@@ -162,6 +170,7 @@ public final class ApplicationChecks {
         private long progressBefore;
         private long passedMilliseconds;
         private Instant lastPass = Instant.EPOCH;
+        private Optional<CheckAttempt.Result> latest = Optional.empty();
         private boolean missing;
         private boolean repeating;
         private boolean answersLate;
@@ -187,7 +196,10 @@ public final class ApplicationChecks {
                 onResult(now > progressBefore);
                 progressBefore = now;
             } else {
-                attempt.start(check.kind(), check.timeoutMilliseconds(), this::onResult);
+                attempt.start(check.kind(), check.timeoutMilliseconds(), result -> {
+                    latest = Optional.of(result);
+                    onResult(result == CheckAttempt.Result.PASSED);
+                });
             }
         }
 
@@ -225,9 +237,9 @@ public final class ApplicationChecks {
         /** Runs beside the regular attempts, so that a long wait does not delay the news of a recovery. */
         private void repeatPatiently() {
             repeating = true;
-            attempt.start(check.kind(), Math.max(PATIENT_MILLISECONDS, check.timeoutMilliseconds()), passed -> {
+            attempt.start(check.kind(), Math.max(PATIENT_MILLISECONDS, check.timeoutMilliseconds()), result -> {
                 repeating = false;
-                answersLate = passed && missing;
+                answersLate = result == CheckAttempt.Result.PASSED && missing;
             });
         }
 
@@ -237,7 +249,7 @@ public final class ApplicationChecks {
                 case ApplicationCheck.TcpPort tcp ->
                     (tcp.expect().isEmpty() ? "connecting to port " : "the answer on port ") + tcp.port();
                 case ApplicationCheck.GrpcPort grpc -> "gRPC health on port " + grpc.port();
-                case ApplicationCheck.Progress ignored -> "progress";
+                case ApplicationCheck.Progress _ -> "progress";
             };
             return what.substring(0, Math.min(200, what.length())) + " missed " + check.failureThreshold() + " times";
         }

@@ -51,9 +51,9 @@ public final class RestartedServer {
 
     private void ask(ApplicationCheck.Kind check, OptionalLong restart) {
         asking = true;
-        attempt.start(check, TIMEOUT_MILLISECONDS, answered -> {
+        attempt.start(check, TIMEOUT_MILLISECONDS, result -> {
             asking = false;
-            if (answered) {
+            if (result == CheckAttempt.Result.PASSED) {
                 answeredRestartNanos = restart;
             }
         });

@@ -10,6 +10,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -18,6 +19,8 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
 class ApplicationCheckClientTest {
+    private static final InetAddress POD_ADDRESS = InetAddress.ofLiteral("127.0.0.2");
+
     private final LoopThread loop = new LoopThread();
     private final ServerSocket application = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
 
@@ -34,10 +37,38 @@ class ApplicationCheckClientTest {
     }
 
     private boolean runCheck(ApplicationCheck.Kind kind, int timeoutMillis) throws Exception {
-        CompletableFuture<Boolean> healthy = new CompletableFuture<>();
-        ApplicationCheckClient looks = new ApplicationCheckClient(loop.eventLoop());
-        loop.run(() -> looks.start(kind, timeoutMillis, healthy::complete));
-        return healthy.get(30, TimeUnit.SECONDS);
+        return result(kind, timeoutMillis) == CheckAttempt.Result.PASSED;
+    }
+
+    private CheckAttempt.Result result(ApplicationCheck.Kind kind, int timeoutMillis) throws Exception {
+        CompletableFuture<CheckAttempt.Result> result = new CompletableFuture<>();
+        ApplicationCheckClient client = new ApplicationCheckClient(loop.eventLoop(), Optional.of(POD_ADDRESS));
+        loop.run(() -> client.start(kind, timeoutMillis, result::complete));
+        return result.get(30, TimeUnit.SECONDS);
+    }
+
+    @Test
+    void checkReachesAServerThatListensOnlyOnThePodsAddress() throws Exception {
+        try (ServerSocket server = new ServerSocket(0, 8, POD_ADDRESS)) {
+            assertThat(runCheck(new ApplicationCheck.TcpPort(server.getLocalPort())))
+                    .isTrue();
+            // This server accepts and never answers. Its port on 127.0.0.1 would have refused.
+            assertThat(result(new ApplicationCheck.HttpGet("/", server.getLocalPort()), 500))
+                    .isEqualTo(CheckAttempt.Result.TIMED_OUT);
+            assertThat(result(new ApplicationCheck.GrpcPort(server.getLocalPort()), 2_000))
+                    .isEqualTo(CheckAttempt.Result.TIMED_OUT);
+        }
+    }
+
+    @Test
+    void checkSaysThatAClosedPortRefuses() throws Exception {
+        try (Socket closed = new Socket()) {
+            closed.bind(new InetSocketAddress(POD_ADDRESS, 0));
+            assertThat(result(new ApplicationCheck.TcpPort(closed.getLocalPort()), 20_000))
+                    .isEqualTo(CheckAttempt.Result.REFUSED);
+            assertThat(result(new ApplicationCheck.GrpcPort(closed.getLocalPort()), 20_000))
+                    .isEqualTo(CheckAttempt.Result.REFUSED);
+        }
     }
 
     private boolean get(String answer) throws Exception {

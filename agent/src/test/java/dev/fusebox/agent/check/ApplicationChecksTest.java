@@ -34,8 +34,9 @@ class ApplicationChecksTest implements ApplicationChecks.Environment {
     private ApplicationChecks session(Optional<Path> folder) {
         return new ApplicationChecks(
                 this,
-                (kind, timeout, well) ->
-                        (timeout == ApplicationChecks.PATIENT_MILLISECONDS ? patient : underWay).add(well),
+                (kind, timeout, well) -> (timeout == ApplicationChecks.PATIENT_MILLISECONDS ? patient : underWay)
+                        .add(passes ->
+                                well.accept(passes ? CheckAttempt.Result.PASSED : CheckAttempt.Result.TIMED_OUT)),
                 () -> progress,
                 () -> Instant.EPOCH.plusNanos(nowNanos),
                 new PassFile(folder));

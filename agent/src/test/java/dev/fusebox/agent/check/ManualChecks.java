@@ -7,6 +7,7 @@ import dev.fusebox.agent.pod.ApplicationCheck.TcpPort;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -18,7 +19,7 @@ final class ManualChecks implements AutoCloseable {
     private static final Pattern HEX = Pattern.compile("\\\\x(..)");
 
     private final LoopThread loop = new LoopThread();
-    private final ApplicationCheckClient client = new ApplicationCheckClient(loop.eventLoop());
+    private final ApplicationCheckClient client = new ApplicationCheckClient(loop.eventLoop(), Optional.empty());
 
     /** Returns the check for that server, on another port. */
     static TcpPort line(String server, int port) throws IOException {
@@ -41,7 +42,8 @@ final class ManualChecks implements AutoCloseable {
 
     CompletableFuture<Boolean> start(TcpPort check, int timeoutMillis) throws Exception {
         CompletableFuture<Boolean> healthy = new CompletableFuture<>();
-        loop.run(() -> client.start(check, timeoutMillis, healthy::complete));
+        loop.run(() ->
+                client.start(check, timeoutMillis, result -> healthy.complete(result == CheckAttempt.Result.PASSED)));
         return healthy;
     }
 

@@ -2,6 +2,7 @@ package dev.fusebox.agent.readiness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.agent.check.CheckAttempt;
 import dev.fusebox.core.fuse.FuseState;
 import dev.fusebox.core.member.GroupView;
 import dev.fusebox.core.member.GroupView.MemberState;
@@ -50,7 +51,10 @@ class ReadinessTest {
                 () -> view.isPresent() ? List.of(ROSTER) : List.of(),
                 group -> view.filter(known -> known.groupEpoch().group().equals(group)),
                 new RestartedServer(
-                        () -> restartNanos, (kind, timeout, answer) -> attempts.add(answer), () -> nowNanos),
+                        () -> restartNanos,
+                        (kind, timeout, answer) ->
+                                attempts.add(passes -> answer.accept(CheckAttempt.Result.ofAnswer(passes))),
+                        () -> nowNanos),
                 () -> nowNanos);
     }
 

@@ -21,14 +21,15 @@ import io.fabric8.generator.annotation.ValidationRule;
                 "timeoutMilliseconds must be at most periodMilliseconds, or checks would overlap: lower it, or raise the period")
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public final class ApplicationSpec {
-    @JsonPropertyDescription("Sends a GET to 127.0.0.1; 200 to 399 passes.")
+    @JsonPropertyDescription("Sends a GET to 127.0.0.1, or the pod's address if that refuses; 200 to 399 passes.")
     public HttpGet httpGet;
 
     @JsonPropertyDescription(
-            "Connects to 127.0.0.1. Without expect, an accepted connection passes, even if the server hangs.")
+            "Connects to 127.0.0.1, or the pod's address if that refuses. Without expect, an accepted connection passes, even if the server hangs.")
     public TcpSocket tcpSocket;
 
-    @JsonPropertyDescription("Calls grpc.health.v1.Health on 127.0.0.1; SERVING passes.")
+    @JsonPropertyDescription(
+            "Calls grpc.health.v1.Health on 127.0.0.1, or the pod's address if that refuses; SERVING passes.")
     public Port grpc;
 
     @JsonPropertyDescription(

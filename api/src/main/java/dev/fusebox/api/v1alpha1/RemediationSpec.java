@@ -110,7 +110,7 @@ public final class RemediationSpec {
     @Max(1_000)
     @Default("5")
     @JsonPropertyDescription(
-            "Number of repairs allowed in windowSeconds. After that, the group is Stalled until the annotation fusebox.dev/resume has a new value; with replace, it only waits for the window to pass. Each agent also counts its own restarts against it. 0 to 1000.")
+            "Number of repairs allowed in windowSeconds. After that, none is made until the annotation fusebox.dev/resume has a new value, and the group is Stalled while it needs one; with replace, it only waits for the window to pass. Each agent also counts its own restarts against it. 0 to 1000.")
     public Integer maxActions = 5;
 
     @Min(1)
@@ -138,7 +138,8 @@ public final class RemediationSpec {
     @Default("30")
     @JsonPropertyDescription("How long a node must be healthy before the operator removes its own cordon or taint,"
             + " unless the node is opted out or under maintenance. The wait doubles with each relapse, at most six"
-            + " times. The taints of replace and of unattended.namespaces also have time limits of their own. 0 to"
+            + " times, and ends when a member's pod fits no node."
+            + " The taints of replace and of unattended.namespaces also have time limits of their own. 0 to"
             + " 86400 s.")
     public Integer healthyDelaySeconds = 30;
 

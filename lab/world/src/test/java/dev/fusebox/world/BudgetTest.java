@@ -39,6 +39,7 @@ class BudgetTest extends Scenario {
         group.pod(0).setUnhealthy(true);
         expectAfter(45, "evicted m0");
         assertThat(group.reason("RemediationAllowed")).isEqualTo("BudgetExhausted");
+        assertThat(group.reason("Stalled")).isEqualTo("NotStalled");
         leader().crash();
         group.pod(0).setUnhealthy(true);
         expectAfter(150, "evicted m0");
@@ -49,10 +50,10 @@ class BudgetTest extends Scenario {
 
     @ParameterizedTest
     @ValueSource(strings = {"job-1", "job-1@0"})
-    void budgetStallInAnOlderReleasesLedgerIsImportedOnlyOnce(String key) {
+    void usedUpBudgetInAnOlderReleasesLedgerIsImportedOnlyOnce(String key) {
         storeLedger(key, true, 0);
         SimGroup group = start(EVICT);
-        assertThat(group.reason("Stalled")).isEqualTo("BudgetExhausted");
+        assertThat(group.reason("RemediationAllowed")).isEqualTo("BudgetExhausted");
         setResume(group, "'1'");
         world.run(5);
         setResume(group, "null");

@@ -24,10 +24,11 @@ class RemediationAllowedTest extends Scenario {
     }
 
     @Test
-    void groupThatMayNotActOnNodesIsStalledButAllowedToEvict() {
+    void groupThatMayNotActOnNodesListsThatAsAProblemAndIsAllowedToEvict() {
         SimGroup group = world.addGroup("tenant", 6, BOTH);
         world.warmUp();
-        assertThat(group.reason("Stalled")).isEqualTo("RightsMissing");
+        assertThat(group.reason("Stalled")).isEqualTo("NotStalled");
+        assertThat(group.status().at("/problems/0/reason").asText()).isEqualTo("RightsMissing");
         assertThat(group.reason("RemediationAllowed")).isEqualTo("Allowed");
         List<String> seen = conditionAtActions(group);
         group.pod(0).setUnhealthy(true);

@@ -5,7 +5,8 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * How far the kubelet has got with the latest start of a pod's application.
+ * How far the kubelet has got with the latest start of a pod. Of several containers, it describes the one that is furthest
+ * behind.
  *
  * @param since when the pod began to prepare, or its container to run; by the node's clock
  * @param probeSeconds the time that the container's startup probe allows; 0 if it has none
@@ -13,6 +14,7 @@ import java.util.Optional;
  * @param ready whether a disruption budget may count the pod: its condition Ready is not False
  * @param lostReadiness whether the pod has been ready in this run of the container, and is not now
  * @param untilReady the time from when the pod began to prepare until it last became ready; empty while it is not ready
+ * @param probesReadiness whether a container has a readiness probe, so that being ready shows the end of a start
  */
 public record ContainerStart(
         Stage stage,
@@ -21,7 +23,9 @@ public record ContainerStart(
         boolean outlastedProbe,
         boolean ready,
         boolean lostReadiness,
-        Optional<Duration> untilReady) {
+        Optional<Duration> untilReady,
+        boolean probesReadiness,
+        Rerun rerun) {
     /** The kubelet's times have whole seconds, and it takes a moment to see a change. */
     public static final Duration SLACK = Duration.ofSeconds(2);
 
@@ -31,6 +35,24 @@ public record ContainerStart(
     /** A container without a startup probe that runs and is ready. */
     public static final ContainerStart STARTED =
             new ContainerStart(Stage.STARTED, Optional.empty(), 0, false, true, false, Optional.empty());
+
+    /** Creates the start of a pod with one container, whose only probe is a startup probe. */
+    public ContainerStart(
+            Stage stage,
+            Optional<Instant> since,
+            int probeSeconds,
+            boolean outlastedProbe,
+            boolean ready,
+            boolean lostReadiness,
+            Optional<Duration> untilReady) {
+        this(stage, since, probeSeconds, outlastedProbe, ready, lostReadiness, untilReady, false, Rerun.PLAIN);
+    }
+
+    /** Returns the start of a pod with the same containers that runs and is ready. */
+    ContainerStart finished() {
+        return new ContainerStart(
+                Stage.STARTED, Optional.empty(), 0, false, true, false, Optional.empty(), false, rerun.withoutPast());
+    }
 
     /** The stages of a start. */
     public enum Stage {

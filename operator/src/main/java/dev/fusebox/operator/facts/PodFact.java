@@ -54,7 +54,8 @@ public record PodFact(
      * The state of a pod's containers.
      *
      * @param terminated whether the application's container has ended and is not running again
-     * @param comingBack the highest restart count among the containers, including the agent, that have ended and will
+     * @param comingBack the highest restart count among the containers, including the agent and init containers that fail at a second run,
+     *     that have ended and will
      *     be restarted by the kubelet; empty if there is none
      * @param restarts the restart count of the application's container
      * @param failure why the pod failed, such as {@code Evicted}; empty if it has not failed
@@ -87,6 +88,22 @@ public record PodFact(
         /** Creates the state of containers without an unhealthy device. */
         public Containers(boolean terminated, OptionalInt comingBack, int restarts, String failure, boolean mayFinish) {
             this(terminated, comingBack, restarts, failure, mayFinish, false);
+        }
+
+        /** Returns the restart count of each container, apart from sidecars. */
+        public List<Integer> restartsOfEach() {
+            return Stream.concat(Stream.of(restarts), start.rerun().otherRestarts().stream())
+                    .toList();
+        }
+
+        /** Returns a count that rises with the restart of any of those containers. */
+        public int restartsOfAll() {
+            return restartsOfEach().stream().mapToInt(Integer::intValue).sum();
+        }
+
+        /** Returns whether the application has run, and an init container that runs again keeps it from starting. */
+        public boolean isStranded() {
+            return terminated && start.rerun().initFails();
         }
     }
 
@@ -179,7 +196,14 @@ public record PodFact(
                 /* finished= */ false,
                 /* running= */ true,
                 ConditionStatus.TRUE,
-                Containers.RUNNING,
+                new Containers(
+                        false,
+                        OptionalInt.empty(),
+                        0,
+                        "",
+                        false,
+                        false,
+                        containers.start().finished()),
                 command,
                 owner,
                 excluded,

@@ -8,6 +8,7 @@ import dev.fusebox.operator.rules.RepairSituation;
 import dev.fusebox.operator.rules.ReplacementSituation;
 import dev.fusebox.operator.rules.Situation;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -49,6 +50,9 @@ final class Candidate {
     private Optional<Decision> shown = Optional.empty();
 
     private long changedNanos;
+
+    /** Whether a used-up maxActions has been the only lasting obstacle, and still is one. */
+    private boolean awaitsBudget;
     /** Whether the planner has dropped this candidate. The worker's thread reads it. */
     private volatile boolean withdrawn;
     /**
@@ -78,6 +82,10 @@ final class Candidate {
             shown = Optional.empty();
         }
         situation = now;
+        List<Reason> obstacles = now.obstacles();
+        awaitsBudget = obstacles.contains(Reason.BUDGET_EXHAUSTED)
+                && (awaitsBudget
+                        || Set.of(Reason.BUDGET_EXHAUSTED, Reason.TOO_SOON).containsAll(obstacles));
         wanted.update(now.isWanted() && !is(Result.DONE), nowNanos);
         removes = now instanceof ReplacementSituation replacement
                 && replacement.removal().obstacles().isEmpty();
@@ -156,8 +164,14 @@ final class Candidate {
 
     /** Returns the decision if it blocks a repair that has been wanted for so long that the group needs a person. */
     Optional<Decision> blockedForLong(long nowNanos) {
-        return latest.filter(decision ->
-                decision.blockedBy().isPresent() && wanted.hasLasted(RepairStalls.BLOCKED_SECONDS, nowNanos));
+        return latest.filter(decision -> decision.blockedBy()
+                        .filter(reason -> reason != Reason.ANSWERS_LATE)
+                        .isPresent()
+                && wanted.hasLasted(RepairStalls.BLOCKED_SECONDS, nowNanos));
+    }
+
+    boolean awaitsBudget() {
+        return awaitsBudget;
     }
 
     boolean isForLivePod() {

@@ -12,6 +12,7 @@ import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.repair.cluster.ClusterView;
 import dev.fusebox.operator.rules.Evidence;
 import dev.fusebox.operator.rules.Evidence.SelfReport;
+import dev.fusebox.operator.rules.RepairHistory;
 import dev.fusebox.operator.rules.Startup;
 import dev.fusebox.proto.v1.Fate;
 import dev.fusebox.proto.v1.VerdictKind;
@@ -53,6 +54,7 @@ final class GroupEvidence {
 
     private final GroupSpec spec;
     private final GroupState state;
+    private final Optional<RepairHistory> history;
     private final ClusterView cluster;
     /** The cases that may need a repair, by pod UID. */
     private final Map<String, Case> cases = new HashMap<>();
@@ -64,7 +66,13 @@ final class GroupEvidence {
     private final Map<String, Set<String>> nodesByZone;
 
     /** Takes the group's pods, terminating ones too. */
-    GroupEvidence(GroupSpec spec, GroupState state, List<PodFact> pods, ClusterView cluster) {
+    GroupEvidence(
+            GroupSpec spec,
+            GroupState state,
+            List<PodFact> pods,
+            Optional<RepairHistory> history,
+            ClusterView cluster) {
+        this.history = history;
         this.spec = spec;
         this.state = state;
         this.cluster = cluster;
@@ -122,6 +130,10 @@ final class GroupEvidence {
         if (cases.containsKey(pod.uid())) {
             return true;
         }
+        // A stranded pod is Pending, and has no agent.
+        if (pod.live() && pod.containers().isStranded()) {
+            return isRepairable(pod);
+        }
         if (!isWatched(pod)) {
             return false;
         }
@@ -134,9 +146,11 @@ final class GroupEvidence {
         }
         // When this leader has never seen the pod's agent, a faulty configuration may be blocking the agent, and no
         // repair mends that. Its absence from the epoch then counts only on a silent node, or with actOnPeersOnly, by
-        // which the user trusts the peers alone.
+        // which the user trusts the peers alone. It also counts in the place of a silent pod that was removed.
         boolean credible = cluster.agents().connection(pod.uid()).isPresent()
-                || spec.remediation().actOnPeersOnly();
+                || spec.remediation().actOnPeersOnly()
+                || history.filter(stored -> stored.hasRemovedPredecessorOf(spec, pod))
+                        .isPresent();
         boolean stale = cluster.stale().contains(pod.node());
         // A missing member is absent from the epoch: it has never answered its peers in it.
         if (state.missing().stream().anyMatch(member -> member.uid().equals(pod.uid()))) {
@@ -199,9 +213,12 @@ final class GroupEvidence {
 
     /** Returns whether the group's mode allows repairs, and the pod is a running member with an agent. */
     private boolean isWatched(PodFact pod) {
+        return isRepairable(pod) && pod.running();
+    }
+
+    private boolean isRepairable(PodFact pod) {
         return spec.remediation().mode() != RemediationPolicy.Mode.OBSERVE
                 && pod.injected()
-                && pod.running()
                 && !pod.finished()
                 && spec.selects(pod);
     }

@@ -154,7 +154,7 @@ public final class GroupPlanner {
         GroupSpec spec = group.spec();
         Moment now = cluster.now();
         List<PodFact> pods = group.pods().get();
-        GroupEvidence found = new GroupEvidence(spec, group.state(), pods, cluster);
+        GroupEvidence found = new GroupEvidence(spec, group.state(), pods, history, cluster);
         Map<PodFact, Evidence> suspects = new LinkedHashMap<>();
         probers.clear();
         // These probes show whether the link between the members of a pair is broken.
@@ -164,7 +164,12 @@ public final class GroupPlanner {
             SelfReport own = found.selfReport(pod);
             boolean starting = group.state().availability().of(pod.uid()).phase() == Startup.Phase.PROTECTED;
             Failure seen = new Failure(
-                    pod.containers().restarts(), own, starting, cluster.lease(pod.node()), now.nanos(), now.nanos());
+                    pod.containers().restartsOfAll(),
+                    own,
+                    starting,
+                    cluster.lease(pod.node()),
+                    now.nanos(),
+                    now.nanos());
             Failure failure = failures.merge(pod.uid(), seen, Failure::followedBy);
             suspects.put(pod, found.about(pod, failure.sinceNanos(), failure.patienceNanos()));
             // The rules need peer probes only when the pod's own agent reports nothing, and mode Observe repairs
@@ -372,9 +377,17 @@ public final class GroupPlanner {
      * depends on it.
      */
     Optional<Decision> blockedForLong(Moment now) {
-        return Stream.concat(onPods.values().stream(), onNodes.values().stream().filter(Candidate::isForLivePod))
-                .flatMap(candidate -> candidate.blockedForLong(now.nanos()).stream())
+        return needed().flatMap(candidate -> candidate.blockedForLong(now.nanos()).stream())
                 .findFirst();
+    }
+
+    /** Returns whether only a used-up maxActions keeps a failed member from its repair. */
+    boolean awaitsBudget() {
+        return needed().anyMatch(Candidate::awaitsBudget);
+    }
+
+    private Stream<Candidate> needed() {
+        return Stream.concat(onPods.values().stream(), onNodes.values().stream().filter(Candidate::isForLivePod));
     }
 
     private Stream<Candidate> candidates() {

@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Decides when Fusebox gives back a node that it has cordoned, tainted or handed to another tool for repair. Such a
@@ -32,7 +33,7 @@ import java.util.function.Function;
  *
  * <p>A node is well if it is Ready, renews its Lease, and has none of the group's {@code nodeConditions}. It is
  * normally released once it has been well for {@code healthyDelaySeconds}, doubled for each earlier recovery in
- * its {@link NodeRecord}. When a person drains a node that Fusebox has cordoned, only the mark is removed, because an
+ * its {@link NodeRecord}. It is released at once when a member's pod fits no node. When a person drains a node that Fusebox has cordoned, only the mark is removed, because an
  * uncordon would let pods return during the maintenance. This class keeps the timers and recognises drains, and
  * {@link Task.Release#isDue} has the conditions. Not thread-safe.
  */
@@ -88,6 +89,7 @@ final class HeldNodes {
      * Advances the timers of all held nodes, and returns the releases that are due.
      *
      * @param policies the {@code spec.remediation} of a group by its key, or the default if the group is gone
+     * @param lacksRoom whether a pod that may need a node of the group with that key fits nowhere
      * @param earlyReasons for a node that was tainted because a job kept failing there, why the job's recovery wants it
      *     back early; empty if it does not
      * @param relapses is told when a held node fails again after it was well
@@ -96,6 +98,7 @@ final class HeldNodes {
             ClusterView cluster,
             Grants grants,
             Function<String, RemediationPolicy> policies,
+            Predicate<String> lacksRoom,
             BiFunction<String, BadNodeMark, Optional<Reopening>> earlyReasons,
             Consumer<NodeRecords.Event> relapses) {
         Moment now = cluster.now();
@@ -122,7 +125,8 @@ final class HeldNodes {
             held.wellNanos = well ? Optional.of(held.wellNanos.orElse(now.nanos())) : Optional.empty();
             ReleaseRule rule = new ReleaseRule(
                     held.wellNanos.map(now::secondsSince).orElse(-1L),
-                    node.record().recoveries());
+                    node.record().recoveries(),
+                    lacksRoom.test(mark.get().group()));
             // Kubernetes does not record who evicts a pod. So when others have just evicted more pods than are left,
             // that counts as a drain. A descheduler does not take most pods at once.
             held.evictions.keySet().removeIf(ownEvictions::containsKey);

@@ -22,7 +22,8 @@ import java.util.stream.Stream;
 
 /**
  * Tracks the RBAC rights that the operator lacks, so that a group's status can warn of them before any member fails.
- * The warning is a stall: the condition {@code Stalled}, which says that the group needs a person.
+ * The warning has the form of a stall. For a right to repair, the condition {@code Stalled} shows it only once a repair
+ * waits for that right.
  *
  * <p>A missing right to watch is reported on every group that depends on the watch. The rights to repair are optional
  * in the Helm chart, so a missing one is reported only on the groups in mode Enforce whose spec needs it. The operator
@@ -78,6 +79,11 @@ final class MissingRights {
         } else if (refused) {
             known.replaceAll((ask, was) -> new CachedReview(was.missing(), nowNanos));
         }
+    }
+
+    /** Returns whether the group cannot even be watched in full. */
+    boolean lacksWatch(GroupSpec spec) {
+        return watchesOf(spec.namespace()).findAny().isPresent();
     }
 
     /** Returns the stall to report on the group; empty if no right is missing. */
@@ -161,7 +167,7 @@ final class MissingRights {
         return asks.stream().map(text).distinct().collect(Collectors.joining(between));
     }
 
-    /** Returns the optional rights that the group's spec needs. The lack of any of them stalls the group. */
+    /** Returns the optional rights that the group's spec needs.  */
     static Stream<Task.Ask> needs(GroupSpec spec) {
         return rights(spec, false);
     }

@@ -3,6 +3,7 @@ package dev.fusebox.operator.repair;
 import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.operator.facts.NodeFact;
 import dev.fusebox.operator.facts.NodeRecord;
+import dev.fusebox.operator.facts.PodDiagnosis;
 import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.facts.RemediationPolicy;
 import dev.fusebox.operator.facts.RemediationPolicy.Mode;
@@ -115,6 +116,12 @@ public final class RepairPlanner {
             return state.fuse() == Fuse.BURNT && !spec.reformsAutomatically();
         }
 
+        boolean hasUnschedulablePod() {
+            return state.selected().stream()
+                    .anyMatch(pod ->
+                            pod.diagnosis(PodDiagnosis.Kind.UNSCHEDULABLE).isPresent());
+        }
+
         /** Returns whether the kubelet can restart all containers of some pod. Without pods, that is assumed. */
         boolean restartsInPlace() {
             return state.selected().isEmpty() || state.selected().stream().anyMatch(PodFact::restartsInPlace);
@@ -162,6 +169,9 @@ public final class RepairPlanner {
                 view,
                 grants,
                 key -> group(key).map(g -> g.spec().remediation()).orElse(RemediationPolicy.DEFAULT),
+                key -> all.values().stream()
+                        .filter(g -> g.spec().key().equals(key) || g.spec().isService())
+                        .anyMatch(Group::hasUnschedulablePod),
                 (node, mark) -> all.values().stream()
                         .filter(g -> g.spec().key().equals(mark.group()) || writesRecords(g.spec()))
                         .flatMap(g -> g.recovery().releases().stream())
@@ -274,7 +284,10 @@ public final class RepairPlanner {
         RemediationView shown = group.planner().view(spec, barred, view.now().wall());
         return shown.under(
                 spec.remediation(),
-                RepairStalls.of(group, shown.decisions(), view).with(Stalls.Source.RIGHTS, () -> rights.stall(spec)));
+                RepairStalls.of(group, shown.decisions(), view)
+                        .with(
+                                rights.lacksWatch(spec) ? Stalls.Source.RIGHTS : Stalls.Source.REPAIR_RIGHTS,
+                                () -> rights.stall(spec)));
     }
 
     /** Returns what the last review knew about the cluster. */
@@ -356,6 +369,9 @@ public final class RepairPlanner {
 
     private static String whyReleased(Task.Release release) {
         if (BadNodeMark.of(release.node()).isEmpty()) {
+            if (release.rule().needed() && !release.expired()) {
+                return "it is healthy, and a member's pod fits no other node";
+            }
             return release.expired()
                     ? "it has been ready for an hour, and unattended.namespaces allows no longer taint"
                     : "it has been healthy for long enough";

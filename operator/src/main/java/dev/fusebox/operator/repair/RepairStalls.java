@@ -16,8 +16,8 @@ import java.util.Optional;
 
 /**
  * Finds out why a FailureGroup cannot be repaired without a person, and words the message that tells the user what to
- * do. Such a reason is called a stall, and sets the group's condition Stalled. Examples are a used-up budget of
- * repairs, a PodDisruptionBudget that refuses an eviction, and a repair that has been blocked for ten minutes. Pure.
+ * do. Such a reason is called a stall, and sets the group's condition Stalled. Examples are a repair for which the
+ * budget is used up, a PodDisruptionBudget that refuses an eviction, and a repair that has been blocked for ten minutes. Pure.
  */
 final class RepairStalls {
     /** When a repair is wanted and still blocked after this time, the group is stalled. */
@@ -34,10 +34,11 @@ final class RepairStalls {
     static Stalls of(RepairPlanner.Group group, List<Decision> decisions, ClusterView cluster) {
         GroupSpec spec = group.spec();
         Instant now = cluster.now().wall();
-        List<Decision> enforced = spec.remediation().mode() == RemediationPolicy.Mode.ENFORCE ? decisions : List.of();
+        boolean enforces = spec.remediation().mode() == RemediationPolicy.Mode.ENFORCE;
+        List<Decision> enforced = enforces ? decisions : List.of();
         return Stalls.NONE
                 .with(Source.MANUAL_REFORM, () -> ofReform(group))
-                .with(Source.BUDGET, () -> ofBudget(group, now))
+                .with(Source.BUDGET, () -> ofBudget(group).filter(_ -> enforces))
                 .with(Source.BLOCKED_ACTION, () -> ofDecisions(enforced))
                 .with(
                         Source.STUCK_POD,
@@ -50,7 +51,8 @@ final class RepairStalls {
 
     private static Optional<Stall> ofBlocked(Decision decision) {
         Action action = decision.action();
-        String object = action.isOnNode() ? "node " + action.node() : "pod " + decision.podName();
+        String object =
+                action.isOnNode() ? "node " + action.node() : "pod " + decision.podName() + " on node " + action.node();
         return decision.blockedBy()
                 .flatMap(reason -> stall(
                         Kind.REPAIR_BLOCKED,
@@ -66,21 +68,17 @@ final class RepairStalls {
     }
 
     /**
-     * Returns a stall when {@code maxActions} is used up, and repairs go on only after a person has given the resume
-     * annotation a new value.
+     * Returns a stall when a member needs a repair, and {@code maxActions} is used up. Repairs then go on only after a
+     * person has given the resume annotation a new value.
      */
-    private static Optional<Stall> ofBudget(RepairPlanner.Group group, Instant now) {
-        GroupSpec spec = group.spec();
-        return group.planner()
-                .history()
-                .filter(stored -> stored.current(spec, now).isLatched(spec.remediation()))
-                .map(spent -> new Stall(
-                        Kind.BUDGET_EXHAUSTED, "No repair is made: " + Reason.BUDGET_EXHAUSTED.message() + "."));
+    private static Optional<Stall> ofBudget(RepairPlanner.Group group) {
+        return stall(Kind.BUDGET_EXHAUSTED, "No repair is made: " + Reason.BUDGET_EXHAUSTED.message() + ".")
+                .filter(_ -> group.planner().awaitsBudget());
     }
 
     /**
-     * Returns a stall when a back-off or the budget of repairs delays a pod's replacement, or a PodDisruptionBudget
-     * refuses an action. These are reported without waiting for {@link #BLOCKED_SECONDS}.
+     * Returns a stall when a back-off or the budget of repairs delays a pod's replacement, a repair has not helped, or a
+     * PodDisruptionBudget refuses an action. These are reported without waiting for {@link #BLOCKED_SECONDS}.
      */
     private static Optional<Stall> ofDecisions(List<Decision> decisions) {
         for (Decision decision : decisions) {
@@ -91,6 +89,14 @@ final class RepairStalls {
                         Kind.REPLACEMENTS_CANNOT_START,
                         "Pod " + decision.podName() + " is not replaced yet: "
                                 + delay.get().message() + ".");
+            }
+            if (decision.blockedBy().equals(Optional.of(Reason.REPAIR_DID_NOT_HELP))) {
+                String node = decision.action().node();
+                return stall(
+                        Kind.REPLACEMENTS_CANNOT_START,
+                        "Pod " + decision.podName() + " does not answer on node " + node
+                                + ", as its predecessor there did not, so Fusebox removes no further pod. Check that node's pod"
+                                + " network, or run kubectl cordon " + node + " and delete the pod.");
             }
             boolean refused = decision.blockedBy().equals(Optional.of(Reason.PDB_BLOCKED));
             if (refused && decision.action().kind() == Action.Kind.RESTART) {

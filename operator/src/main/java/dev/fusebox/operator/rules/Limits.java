@@ -46,13 +46,13 @@ public record Limits(int members, int unhealthy, long calmSeconds, int agents, i
 
     /** Returns what blocks every repair of the group. */
     public List<Reason> against(RemediationPolicy policy) {
-        return against(policy, true);
+        return against(policy, true, true);
     }
 
-    List<Reason> against(RemediationPolicy policy, boolean stormsCount) {
+    List<Reason> against(RemediationPolicy policy, boolean stormsCount, boolean silentNodesCount) {
         Obstacles found = new Obstacles();
         boolean tooMany = stormsCount && unhealthy > policy.maxUnhealthy().of(members);
-        found.add(Reason.BREAKER_OPEN, tooMany || cluster.isBreakerOpen());
+        found.add(Reason.BREAKER_OPEN, tooMany || (silentNodesCount && cluster.isBreakerOpen()));
         found.add(Reason.STORM_ACTIVE, tooMany || (stormsCount && calmSeconds < policy.stormCooldownSeconds()));
         // During the warm-up, agents are still on their way to this leader.
         found.add(Reason.TOO_FEW_AGENTS, 10 * attached < 6 * agents && cluster.leadingSeconds() >= WARM_UP_SECONDS);

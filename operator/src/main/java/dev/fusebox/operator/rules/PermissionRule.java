@@ -25,7 +25,9 @@ final class PermissionRule {
         found.add(Reason.POD_EXCLUDED, pod.excluded());
         found.add(Reason.POD_ENDING, !now.onNode() && !pod.live() && !now.isForced());
         found.add(Reason.OWNER_RESTARTS_GROUP, pod.owner().restartsItsOwnGroup() && !now.isNodeSilent());
-        found.add(Reason.NOBODY_REPLACES_IT, removesPod && pod.owner().uid().isEmpty());
+        found.add(
+                Reason.NOBODY_REPLACES_IT,
+                (removesPod || now.mayStrand()) && pod.owner().uid().isEmpty());
         found.add(Reason.NODE_UNKNOWN, now.node().isEmpty());
         now.node().ifPresent(node -> {
             found.add(Reason.NODE_EXCLUDED, node.excluded());
@@ -42,6 +44,9 @@ final class PermissionRule {
             found.add(Reason.NEEDS_FORCE_DELETE, pod.owner().kind().equals("StatefulSet") && !freesName);
             found.add(Reason.POD_BOUND_TO_NODE, pod.owner().kind().equals("DaemonSet"));
         }
+        found.add(
+                Reason.RESTART_MAY_STRAND,
+                now.mayStrand() && cluster.grants().withholds(now.spec(), Action.Kind.EVICT));
         return found.all();
     }
 

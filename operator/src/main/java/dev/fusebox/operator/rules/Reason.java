@@ -29,6 +29,10 @@ public enum Reason {
     NEEDS_FORCE_DELETE(
             "a StatefulSet cannot replace a pod on a silent node, so it stays; set forceDelete, or fence the node"),
     POD_BOUND_TO_NODE("a DaemonSet cannot replace a pod on a silent node, so it stays; bring the node back"),
+    RESTART_MAY_STRAND(
+            "init containers may fail at a restart, and Fusebox could not evict the pod then; set the chart's podActions.enabled"),
+    REPAIR_DID_NOT_HELP(
+            "the pod's predecessor was evicted from the same node for the same fault, so this one stays; check the node"),
     CRASH_LOOP("the pod keeps crashing, and has passed no check since it was created or restarted; read its log"),
     MEMBER_STARTING(
             "the pod is starting, so Fusebox waits while its init containers run or its startup probe has time"),
@@ -72,11 +76,14 @@ public enum Reason {
     LOOP_LATE("the operator is overloaded, so Fusebox waits; give it more CPU"),
     KUBELET_RESTARTS("the kubelet restarts the pod's container, so Fusebox waits for up to three restarts"),
     WITHIN_PATIENCE("the pod may still recover, so Fusebox waits for patienceSeconds"),
+    LIVENESS_PROBE_FIRST("the pod's liveness probe may bring it back sooner, so Fusebox waits for that"),
     WITHIN_FENCE_TIME("the pod's program may still run, so its forced deletion waits for the fence time"),
     OTHER_MEMBER_STARTING(
             "the pod may only be slow, and another member is starting or away, so Fusebox waits up to ten minutes"),
     NEEDED_FOR_QUORUM(
             "the pod is slow but answers, and no majority is healthy without it, so it stays; check its load"),
+    ANSWERS_LATE(
+            "the pod is slow but answers, and may recover sooner than it would restart, so Fusebox waits ten minutes"),
     NOT_LEADING("another replica of the operator leads now, and decides again"),
     READ_NOT_FRESH("a request failed or its object changed meanwhile, so Fusebox tries again"),
     NODE_LEASE_HELD_BY_OTHER("another operator repairs the node, so Fusebox waits until it has finished"),

@@ -1,6 +1,7 @@
 package dev.fusebox.operator.rules;
 
 import dev.fusebox.operator.facts.GroupSpec;
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.facts.RemediationPolicy;
 import java.time.Instant;
 import java.util.HashMap;
@@ -71,6 +72,19 @@ public record RepairHistory(String resume, List<Entry> actions, boolean exhauste
     /** Returns whether the first or a later step of the repair was recorded lately. */
     public boolean containsStepOf(String id, Instant now) {
         return contains(id, now) || contains(id + LATER_STEP, now);
+    }
+
+    /** Returns the newest restart in place of that pod. */
+    Optional<Entry> restartOf(String uid) {
+        return actions.stream()
+                .filter(entry -> entry.action.equals("Restart") && entry.uid.equals(uid))
+                .findFirst();
+    }
+
+    /** Returns whether the group has removed another silent pod from the live node on which this one is. */
+    public boolean hasRemovedPredecessorOf(GroupSpec spec, PodFact pod) {
+        String id = RepairSituation.silentPodId(spec, pod.node());
+        return actions.stream().anyMatch(entry -> entry.id.equals(id) && !entry.uid.equals(pod.uid()));
     }
 
     /** Returns whether the same action on the same object is recorded. */

@@ -53,10 +53,18 @@ public record RepairSituation(
 
     @Override
     public List<Reason> obstacles() {
+        if (failedRestart().isPresent()) {
+            // The pod is down through Fusebox's own restart, so its eviction needs no evidence, and costs the group
+            // nothing.
+            return Stream.concat(PermissionRule.against(this).stream(), TimingRule.against(this).stream())
+                    .toList();
+        }
+        // Silent nodes cast no doubt on a pod's own report, and a restart in place needs no other node.
+        boolean local = evidence.selfReport() == SelfReport.FAILED && action().kind() == Action.Kind.RESTART;
         return Stream.of(
                         PermissionRule.against(this),
                         StartRule.against(this),
-                        limits.against(policy(), !StartRule.outlastsStorm(this)),
+                        limits.against(policy(), !StartRule.outlastsStorm(this), !local),
                         EvidenceRule.against(this),
                         TimingRule.against(this),
                         TimingRule.waits(this),
@@ -106,6 +114,7 @@ public record RepairSituation(
                 : Action.Kind.valueOf(policy().podAction().name());
         // The agent only ends the containers. A silent kubelet would not start them again.
         boolean inPlace = pod.restartsInPlace()
+                && failedRestart().isEmpty()
                 && evidence.detachedSeconds().isEmpty()
                 && !evidence.lease().isStale()
                 && !hasNodeFault()
@@ -114,10 +123,43 @@ public record RepairSituation(
         return new Action(evicts ? Action.Kind.EVICT : kind, pod.name(), pod.uid(), pod.node());
     }
 
+    /** Returns the restart in place that has not brought the pod back. */
+    private Optional<RepairHistory.Entry> failedRestart() {
+        boolean isDown = pod.containers().isStranded() || members.own().crashLoop();
+        return history.filter(_ -> !onNode
+                        && isDown
+                        && pod.containers().start().rerun().unreadySinceRestart()
+                        && !evidence.lease().isStale())
+                .flatMap(stored -> stored.restartOf(pod.uid()));
+    }
+
+    /** Returns whether the action is a restart in place that runs init containers again, which only an eviction can undo. */
+    public boolean mayStrand() {
+        return action().kind() == Action.Kind.RESTART
+                && pod.containers().start().rerun().runsInit();
+    }
+
+    /** Returns whether the action removes a pod that reports nothing from a node that shows no fault. */
+    boolean removesSilentPod() {
+        return !onNode
+                && evidence.selfReport() == SelfReport.NOTHING
+                && !evidence.lease().isStale()
+                && !hasNodeFault()
+                && failedRestart().isEmpty()
+                && Set.of(Action.Kind.EVICT, Action.Kind.DELETE).contains(action().kind());
+    }
+
     @Override
     public String id() {
         if (isNodeSilent()) {
             return deadNodeId(spec, pod.node());
+        }
+        Optional<RepairHistory.Entry> restart = failedRestart();
+        if (restart.isPresent()) {
+            return restart.get().id();
+        }
+        if (removesSilentPod()) {
+            return silentPodId(spec, pod.node());
         }
         Optional<String> closedBy = holdingRepair().filter(_ -> !onNode && !isFate() && hasNodeFault());
         if (closedBy.isPresent()) {
@@ -125,30 +167,43 @@ public record RepairSituation(
         }
         String subject = isFate()
                 ? "fate"
-                : action() + "/" + (onNode ? 0 : pod.containers().restarts());
+                : action() + "/" + (onNode ? 0 : pod.containers().restartsOfAll());
         return hash(spec.uid() + "/" + epoch + "/" + subject);
     }
 
-    /** While a silent node has the mark of this repair, its failure lasts, however long ago it was counted. */
+    /**
+     * While a silent node has the mark of this repair, or a restart has not brought its pod back, the failure lasts,
+     * however long ago it was counted. The silent pods of a live node share an id, but each one counts.
+     */
     @Override
     public boolean isCounted(RepairHistory stored) {
+        if (removesSilentPod()) {
+            return stored.has(entry());
+        }
         return stored.hasCounted(id(), now)
+                || failedRestart().isPresent()
                 || (isNodeSilent() && holdingRepair().equals(Optional.of(id())));
     }
 
     /**
-     * A later step is recorded only if it evicts a pod from a node that Fusebox holds, because the next leader would
-     * otherwise take that eviction for a drain.
+     * A later step is recorded only if it evicts a pod after its restart, or from a node that Fusebox holds. The next
+     * leader would otherwise take that eviction for a drain.
      */
     @Override
     public Optional<RepairHistory.Entry> missingEntry(RepairHistory stored) {
         if (!isCounted(stored)) {
-            return Situation.super.missingEntry(stored);
+            return Optional.of(entry());
         }
         Action step = action();
         boolean held = node.filter(known -> !known.marker().isEmpty()).isPresent();
         return Optional.of(RepairHistory.Entry.ofLaterStep(id(), step, now))
-                .filter(entry -> held && step.kind() == Action.Kind.EVICT && !stored.has(entry));
+                .filter(entry -> (held || failedRestart().isPresent())
+                        && step.kind() == Action.Kind.EVICT
+                        && !stored.has(entry));
+    }
+
+    private RepairHistory.Entry entry() {
+        return new RepairHistory.Entry(id(), action().name(), action().uid(), now);
     }
 
     /** Returns the id of the repair for which this group holds the node. */
@@ -163,12 +218,20 @@ public record RepairSituation(
         return hash(spec.uid() + "/dead/" + node);
     }
 
+    /** Returns the id under which a group removes silent pods from a live node, so that its history shows the place. */
+    static String silentPodId(GroupSpec spec, String node) {
+        return hash(spec.uid() + "/silent/" + node);
+    }
+
     private static String hash(String text) {
         return UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)).toString();
     }
 
     @Override
     public String why() {
+        if (failedRestart().isPresent()) {
+            return "a restart in place has not brought " + pod.name() + " back";
+        }
         String failure = switch (evidence.selfReport()) {
             case BURNT -> "the fuse burnt, and the fate is RestartPods";
             case FAILED -> "the agent of " + pod.name() + " reports that its application has failed";

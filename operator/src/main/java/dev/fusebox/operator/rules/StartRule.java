@@ -26,7 +26,8 @@ public final class StartRule {
      */
     private static final int STORM_WAIT_SECONDS = 600;
 
-    private static final int SLOW_ENDPOINT_WAIT_SECONDS = 600;
+    /** A member that answers late still serves, which it does not during a restart. So it gets this long to recover. */
+    private static final int SLOW_WAIT_SECONDS = 600;
 
     /** Within this time after Fusebox has restarted a pod's containers, the pod's status shows the restart. */
     private static final int STATUS_SECONDS = 10;
@@ -37,6 +38,7 @@ public final class StartRule {
     static List<Reason> against(RepairSituation now) {
         Obstacles found = new Obstacles();
         Startup own = now.members().own();
+        found.add(Reason.REPAIR_DID_NOT_HELP, repeatsARepair(now));
         if (concernsFailedPodOnWorkingNode(now)) {
             // When the pod keeps crashing and its agent reports no failed check, the application has never worked, or
             // not since its last repair. It is left alone, because more repairs would only use up maxActions.
@@ -46,11 +48,24 @@ public final class StartRule {
         return found.all();
     }
 
+    /** Returns whether the pod has come to a node from which a silent pod was removed, and has never answered either. */
+    private static boolean repeatsARepair(RepairSituation now) {
+        Evidence.Probes probes = now.evidence().probes();
+        return now.removesSilentPod()
+                && !now.members().hasServed()
+                && probes.failing() > 0
+                && !probes.reached()
+                && now.history()
+                        .filter(history -> history.hasRemovedPredecessorOf(now.spec(), now.pod()))
+                        .isPresent();
+    }
+
     /** Returns the reasons why the repair of a member that still runs has to wait for the other members. */
     static List<Reason> waits(RepairSituation now) {
         Obstacles found = new Obstacles();
         if (concernsFailedPodOnWorkingNode(now)
-                && now.pod().containers().start().stage().runs()) {
+                && (now.pod().containers().start().stage().runs()
+                        || now.members().slow())) {
             found.add(Reason.TOO_SOON, !now.pod().command().supervised() && followsUnseenRepair(now));
             found.add(
                     Reason.OTHER_MEMBER_STARTING,
@@ -58,19 +73,20 @@ public final class StartRule {
             found.add(
                     Reason.NEEDED_FOR_QUORUM,
                     now.members().slow() && now.members().holdsQuorum());
+            found.add(
+                    Reason.ANSWERS_LATE, now.members().slow() && now.evidence().failedSeconds() < SLOW_WAIT_SECONDS);
         }
         return found.all();
     }
 
     /**
      * Returns whether the member stays if a Service has no other ready endpoint, as with a primary. It is slow but
-     * answers, and its repair would leave the clients without a server for a whole start. When it is not ready, it
-     * serves no client either, so it gets only {@link #SLOW_ENDPOINT_WAIT_SECONDS} to recover.
+     * answers, and its repair would leave the clients without a server for a whole start.
      */
     public static boolean keepsLastEndpoint(RepairSituation now) {
         return concernsFailedPodOnWorkingNode(now)
                 && now.members().slow()
-                && (now.pod().isReadyByItself() || now.members().besideHealthySeconds() < SLOW_ENDPOINT_WAIT_SECONDS);
+                && now.pod().isReadyByItself();
     }
 
     /**

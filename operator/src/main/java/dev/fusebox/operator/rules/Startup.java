@@ -3,11 +3,16 @@ package dev.fusebox.operator.rules;
 /**
  * Where a member is in the start of its application.
  *
- * @param crashLoop whether its container has restarted three times without having worked in between
+ * @param crashLoop whether one of its containers has restarted three times without having worked in between
+ * @param miss why its check has never passed, once that is no longer explained by its start; otherwise empty
  */
-public record Startup(Phase phase, boolean crashLoop) {
+public record Startup(Phase phase, boolean crashLoop, String miss) {
     /** A member whose start is over. */
     public static final Startup DONE = new Startup(Phase.DONE, false);
+
+    public Startup(Phase phase, boolean crashLoop) {
+        this(phase, crashLoop, "");
+    }
 
     /** The phases. A member is healthy only in the first. */
     public enum Phase {
@@ -19,8 +24,15 @@ public record Startup(Phase phase, boolean crashLoop) {
         UNPROTECTED,
         /** The pod fits no node, has lost its node while starting, or waits for the kubelet after an error. */
         DOWN,
-        /** The check had passed in this run, and has not since the agent restarted. That agent reports no failure. */
-        FAILS_CHECK
+        /**
+         * The member has worked in this run, and fails a check that has not passed since its agent restarted or its
+         * group was created. That agent reports no failure.
+         */
+        FAILS_CHECK,
+        /** The pod has become ready, but its check has never passed, so the check may be wrong. */
+        UNCHECKED,
+        /** The member has started, and Kubernetes no longer shows it as ready. That alone calls for no repair. */
+        UNREADY
     }
 
     /** Returns whether the start is under way. */

@@ -1,6 +1,7 @@
 package dev.fusebox.operator.rules;
 
 import dev.fusebox.operator.facts.RemediationPolicy;
+import dev.fusebox.operator.facts.Rerun;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -12,6 +13,12 @@ public final class TimingRule {
 
     /** After this many restarts of the container that ended, the kubelet's back-off counts against the patience. */
     private static final int KUBELET_RESTARTS = 3;
+
+    /** A liveness probe may begin to fail this long before the agent reports its own check as failed. */
+    private static final int LIVENESS_LEAD_SECONDS = 20;
+
+    /** The time that init containers are assumed to take. Their first run, on an empty volume, says little of the next. */
+    private static final int INIT_SECONDS = 300;
 
     /** These also apply while agents are on their way to a new leader, or it has not watched the Leases for long. */
     private static final Set<Reason> LACK_OF_EVIDENCE =
@@ -49,6 +56,23 @@ public final class TimingRule {
         return found.all();
     }
 
+    /**
+     * Returns whether a liveness probe that fails too would start the application again before the repair could. The
+     * kubelet runs no init container for that.
+     */
+    private static boolean isKubeletQuicker(RepairSituation now) {
+        Rerun rerun = now.pod().containers().start().rerun();
+        long leftSeconds = rerun.livenessSeconds() - now.evidence().failedSeconds();
+        long graceSeconds = now.action().kind() == Action.Kind.RESTART
+                ? 0
+                : now.pod().command().gracePeriodSeconds();
+        return now.evidence().selfReport() == Evidence.SelfReport.FAILED
+                && now.pod().containers().start().stage().runs()
+                && !now.isNodeBroken()
+                && leftSeconds > 0
+                && leftSeconds <= LIVENESS_LEAD_SECONDS + graceSeconds + (rerun.runsInit() ? INIT_SECONDS : 0);
+    }
+
     /** Returns what the repair of a pod still waits for. */
     static List<Reason> waits(RepairSituation now) {
         Obstacles found = new Obstacles();
@@ -57,6 +81,7 @@ public final class TimingRule {
             int patienceSeconds = now.isFate() ? FATE_SECONDS : now.policy().patienceSeconds();
             found.add(Reason.KUBELET_RESTARTS, restarts && !now.isFate() && !now.isNodeBroken());
             found.add(Reason.WITHIN_PATIENCE, now.evidence().failedSeconds() < patienceSeconds);
+            found.add(Reason.LIVENESS_PROBE_FIRST, isKubeletQuicker(now));
             found.add(Reason.WITHIN_FENCE_TIME, now.isForced() && now.evidence().silence() != Evidence.Silence.FENCED);
         }
         return found.all();

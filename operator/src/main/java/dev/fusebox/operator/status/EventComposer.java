@@ -153,7 +153,7 @@ public final class EventComposer {
         }
         began(old, after, ConditionReason.STORM_ACTIVE, c -> c.getStatus().equals("True"))
                 .ifPresent(c -> events.add(new GroupEvent(true, "StormStarted", c.getMessage())));
-        began(old, after, ConditionReason.STALLED, EventComposer::spent)
+        began(old, after, ConditionReason.REMEDIATION_ALLOWED, EventComposer::spent)
                 .ifPresent(c -> events.add(new GroupEvent(true, "BudgetExhausted", c.getMessage())));
         ignoredOptions(after)
                 .filter(text -> !ignoredOptions(old).equals(Optional.of(text)))
@@ -178,8 +178,8 @@ public final class EventComposer {
                 .map(c -> new GroupEvent(true, c.getReason(), c.getMessage()));
     }
 
-    private static boolean spent(Condition stalled) {
-        return stalled.getReason().equals(Reason.BUDGET_EXHAUSTED.text());
+    private static boolean spent(Condition allowed) {
+        return allowed.getReason().equals(Reason.BUDGET_EXHAUSTED.text());
     }
 
     /** Returns the condition if it matches in the later status and did not match in the earlier one. */

@@ -164,11 +164,17 @@ final class ReadyCondition {
                 && pod.containers().start().stage().runs()) {
             return Optional.empty();
         }
+        if (pod.containers().start().rerun().initFails()) {
+            return Optional.of("An init container fails");
+        }
         if (startup.crashLoop()) {
             return Optional.of("Crashing again and again");
         }
+        String miss = startup.miss().isEmpty() ? "" : " (" + startup.miss() + ")";
         return switch (startup.phase()) {
-            case PROTECTED, UNPROTECTED -> Optional.of("Starting");
+            case PROTECTED, UNPROTECTED -> Optional.of("Starting" + miss);
+            case UNCHECKED -> Optional.of("Has never passed the check" + miss);
+            case UNREADY -> Optional.of("No longer ready").filter(_ -> open.isEmpty());
             case DOWN -> Optional.of("Not running").filter(_ -> !pod.node().isEmpty());
             case FAILS_CHECK -> Optional.of("Failing the check");
             case DONE -> Optional.empty();

@@ -70,13 +70,17 @@ final class RemediationConditions {
             return willing(state);
         }
         // A stall only lends its message to a reason that blocks every action.
-        Optional<RemediationView.Stall> stall = view.stall()
+        Optional<RemediationView.Stall> stall = view.stalls()
+                .first()
                 .filter(s -> view.against().stream().map(Reason::text).anyMatch(ConditionReason.of(s.kind())::equals));
         if (stall.isPresent()) {
             return not(ConditionReason.of(stall.get().kind()), stall.get().message());
         }
-        Optional<Reason> forAll = view.obstacles().stream().findFirst();
+        Optional<Reason> spent =
+                view.against().stream().filter(Reason.BUDGET_EXHAUSTED::equals).findFirst();
+        Optional<Reason> forAll = spent.or(() -> view.obstacles().stream().findFirst());
         return blocked(state)
+                .filter(_ -> spent.isEmpty())
                 .or(() -> forAll.map(r -> not(r.text(), "No repair is made: " + r.message() + ".")))
                 .orElseGet(() -> willing(state));
     }

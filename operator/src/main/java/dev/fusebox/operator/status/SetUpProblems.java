@@ -41,6 +41,11 @@ final class SetUpProblems {
         Protection protection = state.protection();
         return Stream.of(
                         ofPolicy(state.remediation().policy()),
+                        state
+                                .remediation()
+                                .stallAhead()
+                                .map(ahead -> Problem.error(ConditionReason.of(ahead.kind()), ahead.message(), ""))
+                                .stream(),
                         ofRepairs(state),
                         state.type().stream()
                                 .flatMap(type -> state.ignored().stream().map(each -> ofIgnored(type, each))),
@@ -74,7 +79,7 @@ final class SetUpProblems {
 
     /** Returns one problem for each rule. A pause and a stall are listed already. */
     private static Stream<Problem> ofRepairs(GroupState state) {
-        Optional<String> stall = state.remediation().stall().map(shown -> ConditionReason.of(shown.kind()));
+        Optional<String> stall = state.remediation().stalls().first().map(shown -> ConditionReason.of(shown.kind()));
         Map<Reason, String> settings = state.protection().blockedRepairs().stream()
                 .filter(blocked -> blocked.rule() != Reason.PAUSED
                         && !stall.equals(Optional.of(blocked.rule().text())))

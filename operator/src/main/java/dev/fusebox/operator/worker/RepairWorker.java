@@ -169,6 +169,13 @@ public record RepairWorker(KubernetesApi api, Orders orders, Supplier<Moment> cl
             require(existing.found().isEmpty(), Reason.ALREADY_CORDONED);
             require(existing instanceof Read.Absent<String>, Reason.READ_NOT_FRESH);
         }
+        if (plan instanceof RepairSituation repair && repair.mayStrand() && !isDryRun(plan)) {
+            // A pod whose init container fails is Pending, and no disruption budget protects such a pod.
+            Answer eviction = api.dryRun()
+                    .evict(plan.pod().namespace(), plan.pod().name(), plan.pod().uid(), version);
+            require(eviction != Answer.FORBIDDEN, Reason.RESTART_MAY_STRAND);
+            require(eviction == Answer.REFUSED || result(eviction).equals(Result.DONE), Reason.READ_NOT_FRESH);
+        }
         // Mode DryRun is for use before the rights are granted. It only asks the disruption budgets.
         if (isDryRun(plan) ? kind == Action.Kind.EVICT : kind != Action.Kind.RESTART) {
             require(result(request(api.dryRun(), plan, version)).equals(Result.DONE), Reason.READ_NOT_FRESH);

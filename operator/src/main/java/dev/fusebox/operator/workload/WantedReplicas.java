@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The number of pods that a StatefulSet or a Deployment wants.
@@ -28,6 +29,17 @@ public record WantedReplicas(String kind, String name, Map<String, String> label
                 workload.path("metadata").hasNonNull("deletionTimestamp")
                         ? 0
                         : Membership.replicas(workload.path("spec")));
+    }
+
+    /** Returns the listed workloads, with those that were read later in their places. */
+    public static List<WantedReplicas> updated(List<WantedReplicas> listed, List<WantedReplicas> later) {
+        return Stream.concat(
+                        later.stream(),
+                        listed.stream()
+                                .filter(old -> later.stream()
+                                        .noneMatch(
+                                                newer -> newer.kind.equals(old.kind) && newer.name.equals(old.name))))
+                .toList();
     }
 
     /** Returns whether the owner is of one of the {@link #KINDS}. */

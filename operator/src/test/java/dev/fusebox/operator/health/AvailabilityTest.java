@@ -7,6 +7,7 @@ import dev.fusebox.operator.facts.ConditionStatus;
 import dev.fusebox.operator.facts.ContainerStart;
 import dev.fusebox.operator.facts.ContainerStart.Stage;
 import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.facts.Rerun;
 import dev.fusebox.operator.facts.TestingPod;
 import dev.fusebox.operator.facts.TestingSpec;
 import dev.fusebox.operator.health.incident.TimeLost;
@@ -32,12 +33,34 @@ class AvailabilityTest {
     private int probeSeconds = 600;
 
     private void container(int number, Stage stage, int restarts, boolean ready) {
-        ContainerStart start =
-                new ContainerStart(stage, Optional.empty(), probeSeconds, false, ready, false, Optional.empty());
+        container(
+                number,
+                restarts,
+                new ContainerStart(stage, Optional.empty(), probeSeconds, false, ready, false, Optional.empty()));
+    }
+
+    /** The pod's readiness probe has passed in this run. */
+    private void probed(int number, boolean ready) {
+        container(
+                number,
+                0,
+                new ContainerStart(
+                        Stage.STARTED,
+                        Optional.empty(),
+                        probeSeconds,
+                        false,
+                        ready,
+                        !ready,
+                        Optional.empty(),
+                        true,
+                        Rerun.PLAIN));
+    }
+
+    private void container(int number, int restarts, ContainerStart start) {
         cluster.pods.computeIfPresent(
                 uid(number),
                 (uid, pod) -> TestingPod.like(pod)
-                        .ready(ready ? ConditionStatus.TRUE : ConditionStatus.FALSE)
+                        .ready(start.ready() ? ConditionStatus.TRUE : ConditionStatus.FALSE)
                         .containers(
                                 new PodFact.Containers(false, OptionalInt.empty(), restarts, "", false, false, start))
                         .fact());
@@ -50,6 +73,7 @@ class AvailabilityTest {
                 SupervisorReports.newBuilder()
                         .setChecksPassed(passed)
                         .setChecksPending(!passed)
+                        .setMiss(passed ? SupervisorReports.Miss.MISS_UNSPECIFIED : SupervisorReports.Miss.REFUSED)
                         .build());
         cluster.run(1);
     }
@@ -102,6 +126,40 @@ class AvailabilityTest {
         assertThat(startup(3).phase()).isEqualTo(Phase.PROTECTED);
 
         check(3, true);
+        assertThat(ready()).startsWith("True");
+    }
+
+    @Test
+    void readyMemberWhoseCheckHasNeverPassedHasStartedAndSaysWhy() {
+        probed(1, true);
+        check(1, false);
+        cluster.run(MINUTE);
+        assertThat(startup(1).phase()).isEqualTo(Phase.UNCHECKED);
+        assertThat(ready())
+                .isEqualTo(
+                        "False MembersMissing: 2 of 3 members are healthy. Has never passed the check (the connection is refused): cart-1.");
+    }
+
+    @Test
+    void memberThatHasLostItsReadinessFailsAPendingCheckOnlyIfAnotherPassesIt() {
+        probed(1, false);
+        check(1, false);
+        cluster.run(MINUTE);
+        assertThat(startup(1).phase()).isEqualTo(Phase.UNCHECKED);
+
+        checkHasPassed(2);
+        assertThat(startup(1).phase()).isEqualTo(Phase.FAILS_CHECK);
+    }
+
+    @Test
+    void memberThatIsNoLongerReadyIsNotHealthyAndBurnsNothing() {
+        probed(1, false);
+        cluster.run(MINUTE);
+        assertThat(ready()).isEqualTo("False MembersMissing: 2 of 3 members are healthy. No longer ready: cart-1.");
+        assertThat(cluster.state().incidents()).isEmpty();
+        assertThat(cluster.state().cases()).isEmpty();
+
+        probed(1, true);
         assertThat(ready()).startsWith("True");
     }
 
@@ -165,7 +223,9 @@ class AvailabilityTest {
         assertThat(stall()).isEmpty();
 
         cluster.run(1_000);
-        assertThat(stall()).startsWith("Pod cart-1 has not started in patienceSeconds and ten more minutes");
+        assertThat(stall())
+                .startsWith(
+                        "Pod cart-1 has never passed the group's application check, because the connection is refused");
     }
 
     @Test

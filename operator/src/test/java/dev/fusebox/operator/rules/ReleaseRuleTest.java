@@ -13,7 +13,7 @@ class ReleaseRuleTest {
     private static boolean allows(int wellSeconds, int relapses, Consumer<Scene> change) {
         Scene scene = new Scene();
         change.accept(scene);
-        return new ReleaseRule(wellSeconds, relapses).allows(scene.nodeFact(), scene.policy.policy());
+        return new ReleaseRule(wellSeconds, relapses, false).allows(scene.nodeFact(), scene.policy.policy());
     }
 
     @ParameterizedTest

@@ -43,13 +43,14 @@ class SituationTest {
 
     @Test
     void repairIdDiffersBetweenFailuresAndIsStableWithinOne() {
-        Scene later = new Scene().frozen();
+        Scene later = new Scene().failed();
         later.epoch++;
         assertThat(List.of(
                         new Scene(),
                         new Scene().frozen(),
+                        new Scene().failed(),
                         later,
-                        new Scene().frozen().backingOff(1),
+                        new Scene().failed().backingOff(1),
                         new Scene().frozen().node(),
                         new Scene().burnt()))
                 .map(scene -> scene.situation().id())

@@ -29,12 +29,12 @@ class StartRuleTest {
     }
 
     private static Scene own(Scene scene, Phase phase, boolean crashLoop) {
-        scene.members = new Members(new Startup(phase, crashLoop), OptionalLong.empty(), 0, false, false);
+        scene.members = new Members(new Startup(phase, crashLoop), OptionalLong.empty(), 0, false, false, true);
         return scene;
     }
 
     private static Scene otherAway(Scene scene, long seconds) {
-        scene.members = new Members(Startup.DONE, OptionalLong.of(seconds), 0, false, false);
+        scene.members = new Members(Startup.DONE, OptionalLong.of(seconds), 0, false, false, true);
         return scene;
     }
 
@@ -43,7 +43,7 @@ class StartRuleTest {
         scene.failed().container(Stage.STARTED, false);
         scene.unhealthy = 3;
         scene.calmSeconds = 0;
-        scene.members = new Members(Startup.DONE, OptionalLong.empty(), seconds, false, false);
+        scene.members = new Members(Startup.DONE, OptionalLong.empty(), seconds, false, false, true);
         return scene;
     }
 
@@ -81,18 +81,24 @@ class StartRuleTest {
 
     @Test
     void slowMemberThatHoldsTheQuorumStaysAfterEveryWait() {
-        Members holdsQuorum = new Members(Startup.DONE, OptionalLong.of(600), 600, true, true);
+        Members holdsQuorum = new Members(Startup.DONE, OptionalLong.of(600), 600, true, true, true);
 
         blocked("NeededForQuorum", s -> hungInAStorm(s, 600).members = holdsQuorum);
         allowed(s -> s.failed().faulty().members = holdsQuorum);
-        allowed(s -> s.failed().members = new Members(Startup.DONE, OptionalLong.empty(), 0, false, true));
-        allowed(s -> slow(s, 0, true));
+        allowed(s -> s.failed().members = new Members(Startup.DONE, OptionalLong.empty(), 0, false, true, true));
     }
 
     @Test
-    void slowLastEndpointStaysWhileItIsReadyAndOtherwiseForTenMinutes() {
+    void slowMemberGetsTenMinutesToRecover() {
+        blocked("AnswersLate", s -> slow(s, 599, false));
+        allowed(s -> slow(s, 600, false));
+        allowed(s -> slow(s, 30, false).faulty());
+    }
+
+    @Test
+    void slowLastEndpointStaysWhileItIsReady() {
         assertThat(keepsLastEndpoint(s -> slow(s, 600, true))).isTrue();
-        assertThat(keepsLastEndpoint(s -> slow(s, 599, false))).isTrue();
+
         assertThat(keepsLastEndpoint(s -> slow(s, 600, false))).isFalse();
         assertThat(keepsLastEndpoint(s -> slow(s, 0, true).faulty())).isFalse();
         assertThat(keepsLastEndpoint(s -> slow(s, 0, true).members = Members.STARTED))
@@ -104,8 +110,8 @@ class StartRuleTest {
     }
 
     private static Scene slow(Scene scene, long seconds, boolean ready) {
-        scene.failed().container(Stage.STARTED, ready);
-        scene.members = new Members(Startup.DONE, OptionalLong.empty(), seconds, true, false);
+        scene.failed().container(Stage.STARTED, ready).failedSeconds = seconds;
+        scene.members = new Members(Startup.DONE, OptionalLong.empty(), seconds, true, false, true);
         return scene;
     }
 
@@ -126,7 +132,8 @@ class StartRuleTest {
         blocked("BreakerOpen", s -> hungInAStorm(s, 600).staleWithMembers = 3);
         blocked(
                 "BreakerOpen",
-                s -> hungInAStorm(s, 600).members = new Members(Startup.DONE, OptionalLong.empty(), 0, false, false));
+                s -> hungInAStorm(s, 600).members =
+                        new Members(Startup.DONE, OptionalLong.empty(), 0, false, false, true));
     }
 
     @Test

@@ -65,7 +65,15 @@ class EventsTest {
 
     @Test
     void exhaustedBudgetEmitsAnEventButADisruptionBudgetStallDoesNot() {
-        FailureGroupStatus spent = with(stalled(Kind.BUDGET_EXHAUSTED, "5 of 5 actions in 3600 s"));
+        FailureGroupStatus spent = with(new RemediationView(
+                Groups.policy(Mode.ENFORCE),
+                List.of(),
+                Set.of(),
+                Stalls.NONE,
+                List.of(),
+                List.of(Reason.BUDGET_EXHAUSTED),
+                List.of(),
+                false));
         assertThat(between(CALM, spent)).containsExactly("BudgetExhausted");
         assertThat(between(CALM, with(stalled(Kind.PDB_BLOCKED, "none may go"))))
                 .isEmpty();

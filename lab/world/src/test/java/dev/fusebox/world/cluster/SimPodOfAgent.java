@@ -52,8 +52,8 @@ record SimPodOfAgent(World world, SimPod pod) implements AgentPod {
 
     @Override
     public CheckAttempt checks(SimProcess agent) {
-        return (kind, timeout, healthy) ->
-                pod.group.server.ifPresent(replica -> agent.after(0, () -> healthy.accept(replica.passesProbe(pod))));
+        return (kind, timeout, ended) -> pod.group.server.ifPresent(
+                replica -> agent.after(0, () -> ended.accept(CheckAttempt.Result.ofAnswer(replica.passesProbe(pod)))));
     }
 
     @Override

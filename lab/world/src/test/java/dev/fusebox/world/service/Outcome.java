@@ -40,8 +40,8 @@ record Outcome(
             }
             boolean excused = referee.compareRequests(twin.service, run.failedByHangsThatMissed(twin));
             int quorumSecondsGained = run.secondsWithQuorum() - twin.secondsWithQuorum();
- referee.compareEnds(twin.service, quorumSecondsGained);
-timelines.accept("without Fusebox:" + twin.timeline() + "\nwith Fusebox:" + run.timeline());
+            referee.compareEnds(twin.service, quorumSecondsGained);
+            timelines.accept("without Fusebox:" + twin.timeline() + "\nwith Fusebox:" + run.timeline());
             return new Outcome(
                     story,
                     referee.violations(twin::hadQuorumAt),
@@ -49,16 +49,19 @@ timelines.accept("without Fusebox:" + twin.timeline() + "\nwith Fusebox:" + run.
                     referee.marks(),
                     run.failedRequests(),
                     twin.failedRequests(),
-                    run.second(), quorumSecondsGained,
+                    run.second(),
+                    quorumSecondsGained,
                     referee.quorumsAfterLongestDelay(),
                     referee.leftAHungStart(),
                     excused);
         }
     }
 
-    boolean faresWorse() { return breaks(Rule.FAILS_REQUESTS) || breaks(Rule.LOSES_QUORUM_TIME) || breaks(Rule.STAYS_DOWN); }
+    boolean faresWorse() {
+        return breaks(Rule.FAILS_REQUESTS) || breaks(Rule.LOSES_QUORUM_TIME) || breaks(Rule.STAYS_DOWN);
+    }
 
- boolean breaks(Rule rule) {
+    boolean breaks(Rule rule) {
         return violations.stream().anyMatch(violation -> violation.rule() == rule);
     }
 

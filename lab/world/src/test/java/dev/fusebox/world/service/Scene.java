@@ -79,6 +79,26 @@ final class Scene implements AutoCloseable {
         return referee.marks();
     }
 
+    int repairs() {
+        return referee.repairs();
+    }
+
+    /** Returns the stored condition as in {@code True Reason: message}. */
+    String condition(String type) {
+        return service.world
+                .api
+                .model
+                .stored(Service.GROUP_PATH)
+                .at("/status/conditions")
+                .valueStream()
+                .filter(each -> each.path("type").asText().equals(type))
+                .map(each ->
+                        each.path("status").asText() + " " + each.path("reason").asText() + ": "
+                                + each.path("message").asText())
+                .findFirst()
+                .orElse("");
+    }
+
     List<Violation> violations() {
         return referee.violations(second -> true);
     }

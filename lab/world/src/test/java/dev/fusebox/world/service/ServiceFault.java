@@ -18,7 +18,7 @@ import java.util.function.Consumer;
  */
 record ServiceFault(int second, Kind kind, int member, int amount) {
     private static final int EVICTION_RETRY_SECONDS = 5;
- private static final int DRAIN_BEFORE_REBOOT_SECONDS = 40;
+    private static final int DRAIN_BEFORE_REBOOT_SECONDS = 40;
 
     enum Kind {
         CRASH,
@@ -50,20 +50,25 @@ record ServiceFault(int second, Kind kind, int member, int amount) {
         BLOCK_ALL_PEER_PORTS,
         /** The agent reaches neither its peers nor the operator. */
         BLOCK_AGENT,
- /** The node is drained, switched off for the fault's length, and uncordoned. */
- REBOOT_AS_PLANNED,
- /** The node's pods reach no other node, while its kubelet works. */
- LOSE_POD_NETWORK,
- /** Two nodes are lost that have the pods of another service. */
- LOSE_OTHER_NODES,
- /** A Job with the servers' labels runs. */
- BACK_UP,
- /** A second ReplicaSet with the servers' labels has a wrong image. */
- PREVIEW }
+        /** The node is drained, switched off for the fault's length, and uncordoned. */
+        REBOOT_AS_PLANNED,
+        /** The node's pods reach no other node, while its kubelet works. */
+        LOSE_POD_NETWORK,
+        /** Two nodes are lost that have the pods of another service. */
+        LOSE_OTHER_NODES,
+        /** A Job with the servers' labels runs. */
+        BACK_UP,
+        /** A second ReplicaSet with the servers' labels has a wrong image. */
+        PREVIEW
+    }
 
     /** Returns the time by which the fault has ended, unless it lasts for ever. */
     int lastSecond() {
-        return switch (kind) { case SCALE -> second; case REBOOT_AS_PLANNED -> second + DRAIN_BEFORE_REBOOT_SECONDS + amount; default -> second + amount; };
+        return switch (kind) {
+            case SCALE -> second;
+            case REBOOT_AS_PLANNED -> second + DRAIN_BEFORE_REBOOT_SECONDS + amount;
+            default -> second + amount;
+        };
     }
 
     void inject(Service service) {
@@ -96,14 +101,15 @@ record ServiceFault(int second, Kind kind, int member, int amount) {
             case BLOCK_PEER_PORT -> target.ifPresent(pod -> service.network.blockPeerPort(pod::equals, amount));
             case BLOCK_ALL_PEER_PORTS -> service.network.blockPeerPort(pod -> true, amount);
             case BLOCK_AGENT -> target.ifPresent(pod -> service.network.blockAgent(pod, amount));
- case REBOOT_AS_PLANNED -> target.ifPresent(pod -> {
-   drain(service, pod.node, DRAIN_BEFORE_REBOOT_SECONDS + amount);
-   service.world.after(DRAIN_BEFORE_REBOOT_SECONDS, () -> lose(service, pod.node));
- });
- case LOSE_POD_NETWORK -> target.ifPresent(pod -> service.network.isolatePodsOf(pod.node, amount));
- case LOSE_OTHER_NODES -> service.neighbours.loseTwoNodes(amount);
- case BACK_UP -> service.neighbours.backUp(amount);
- case PREVIEW -> service.neighbours.preview(amount);
+            case REBOOT_AS_PLANNED ->
+                target.ifPresent(pod -> {
+                    drain(service, pod.node, DRAIN_BEFORE_REBOOT_SECONDS + amount);
+                    service.world.after(DRAIN_BEFORE_REBOOT_SECONDS, () -> lose(service, pod.node));
+                });
+            case LOSE_POD_NETWORK -> target.ifPresent(pod -> service.network.isolatePodsOf(pod.node, amount));
+            case LOSE_OTHER_NODES -> service.neighbours.loseTwoNodes(amount);
+            case BACK_UP -> service.neighbours.backUp(amount);
+            case PREVIEW -> service.neighbours.preview(amount);
         }
     }
 
@@ -157,7 +163,8 @@ record ServiceFault(int second, Kind kind, int member, int amount) {
                             .filter(pod -> pod.node == node && !pod.isDeleted())
                             .forEach(service::tryEviction));
         }
-        service.world.after(seconds, () -> { node.heldByPerson = false;
+        service.world.after(seconds, () -> {
+            node.heldByPerson = false;
             node.setUnschedulable(false);
         });
     }

@@ -1,6 +1,5 @@
 package dev.fusebox.world.service;
 
-import java.util.Set;
 import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.world.cluster.World;
 import dev.fusebox.world.service.model.Endpoints;
@@ -10,6 +9,7 @@ import dev.fusebox.world.service.model.ServicePod;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /** Plays a story in one world, with or without Fusebox, and notes when the service has its quorum. */
@@ -36,7 +36,10 @@ final class ServiceRun implements AutoCloseable {
 
     ServiceRun(Story story, boolean withFusebox) {
         this.story = story;
-        world = new World(story.seed(), NODES, new Grants(Set.of(Grants.ALL), Set.of(), story.spec().shape().mayEvict(), true));
+        world = new World(
+                story.seed(),
+                NODES,
+                new Grants(Set.of(Grants.ALL), Set.of(), story.spec().shape().mayEvict(), true));
         service = new Service(world, story.spec(), withFusebox);
         double warmUp = WARM_UP_SECONDS - world.now();
         world.after(warmUp, () -> service.hasData = true);
@@ -123,7 +126,8 @@ final class ServiceRun implements AutoCloseable {
             return !pod.isDeleted();
         }
         boolean overdue = pod.initSeconds() > story.spec().start().initSeconds()
-                || pod.isStranded() || pod.main.failedRuns() > 2
+                || pod.isStranded()
+                || pod.main.failedRuns() > 2
                 || pod.main
                         .server()
                         .filter(server ->

@@ -51,7 +51,7 @@ final class ServiceSeeds {
 
     private static void summarize(List<Outcome> all) {
         count(all, "fared worse than the twin", Outcome::faresWorse);
-for (Rule rule : Rule.values()) {
+        for (Rule rule : Rule.values()) {
             count(all, rule.name(), outcome -> outcome.breaks(rule));
         }
         System.out.printf(
@@ -70,7 +70,7 @@ for (Rule rule : Rule.values()) {
                 one -> 2 * one.failedRequests() < one.twinsFailedRequests());
         count(all, "failed more requests by a hang that the twin did not meet", Outcome::excusedByAFurtherHang);
         count(all, "had a quorum for over a minute longer than the twin", one -> one.quorumSecondsGained() > 60);
-        
+
         count(all, "lost a quorum to a repair that had waited ten minutes", one -> one.quorumsAfterLongestDelay() > 0);
         count(all, "left a member unrepaired that hung during its start", Outcome::leftAHungStart);
     }

@@ -1,6 +1,5 @@
 package dev.fusebox.world.service;
 
-import dev.fusebox.world.service.model.Shape;
 import dev.fusebox.world.service.ServiceFault.Kind;
 import dev.fusebox.world.service.model.ServiceSpec;
 import dev.fusebox.world.service.model.ServiceSpec.Budget;
@@ -8,6 +7,7 @@ import dev.fusebox.world.service.model.ServiceSpec.Group;
 import dev.fusebox.world.service.model.ServiceSpec.Readiness;
 import dev.fusebox.world.service.model.ServiceSpec.Setting;
 import dev.fusebox.world.service.model.ServiceSpec.Start;
+import dev.fusebox.world.service.model.Shape;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -49,32 +49,48 @@ record Story(int seed, ServiceSpec spec, List<ServiceFault> faults) {
             Kind.BLOCK_ALL_PEER_PORTS,
             Kind.BLOCK_AGENT);
 
-    private static final List<Kind> NODE_AND_NEIGHBOUR_KINDS = List.of(Kind.REBOOT_AS_PLANNED, Kind.LOSE_POD_NETWORK, Kind.LOSE_OTHER_NODES, Kind.BACK_UP, Kind.PREVIEW);
+    private static final List<Kind> NODE_AND_NEIGHBOUR_KINDS =
+            List.of(Kind.REBOOT_AS_PLANNED, Kind.LOSE_POD_NETWORK, Kind.LOSE_OTHER_NODES, Kind.BACK_UP, Kind.PREVIEW);
 
- /** Draws a plain story, gives its service a {@link Shape}, and may add a fault of a node or of a neighbour. */
- static Story draw(int seed) {
-  Story plain = drawPlain(seed);
-  ServiceSpec spec = plain.spec;
-  SplittableRandom random = new SplittableRandom(~seed).split().split().split();
-  Shape shape = new Shape(
-     pick(random, Shape.Companion.values()),
-     random.nextInt(3) == 0,
-     // Without a startup probe, a liveness probe would end the start.
-     spec.start().hasProbe() ? pick(random, 0, 0, 30, 60, 120) : 0,
-     random.nextInt(4) > 0,
-     random.nextInt(4) > 0,
-     random.nextBoolean());
-  boolean daemons = spec.kind() == ServiceSpec.Kind.DEPLOYMENT && spec.members() > 1 && random.nextInt(3) == 0;
-  List<ServiceFault> faults = new ArrayList<>(plain.faults);
-  if (random.nextBoolean()) {
-    faults.add(new ServiceFault(random.nextInt(faults.getFirst().second() + 60), NODE_AND_NEIGHBOUR_KINDS.get(random.nextInt(NODE_AND_NEIGHBOUR_KINDS.size())), random.nextInt(15), random.nextInt(60, 600)));
-  }
-  faults.removeIf(fault -> daemons && fault.kind() == Kind.SCALE);
-  return new Story(seed, new ServiceSpec(daemons ? ServiceSpec.Kind.DAEMON_SET : spec.kind(), spec.members(), spec.start(), spec.readiness(), daemons ? Budget.NONE : spec.budget(), spec.group(), spec.setting(), shape), faults);
- }
+    /** Draws a plain story, gives its service a {@link Shape}, and may add a fault of a node or of a neighbour. */
+    static Story draw(int seed) {
+        Story plain = drawPlain(seed);
+        ServiceSpec spec = plain.spec;
+        SplittableRandom random = new SplittableRandom(~seed).split().split().split();
+        Shape shape = new Shape(
+                pick(random, Shape.Companion.values()),
+                random.nextInt(3) == 0,
+                // Without a startup probe, a liveness probe would end the start.
+                spec.start().hasProbe() ? pick(random, 0, 0, 30, 60, 120) : 0,
+                random.nextInt(4) > 0,
+                random.nextInt(4) > 0,
+                random.nextBoolean());
+        boolean daemons = spec.kind() == ServiceSpec.Kind.DEPLOYMENT && spec.members() > 1 && random.nextInt(3) == 0;
+        List<ServiceFault> faults = new ArrayList<>(plain.faults);
+        if (random.nextBoolean()) {
+            faults.add(new ServiceFault(
+                    random.nextInt(faults.getFirst().second() + 60),
+                    NODE_AND_NEIGHBOUR_KINDS.get(random.nextInt(NODE_AND_NEIGHBOUR_KINDS.size())),
+                    random.nextInt(15),
+                    random.nextInt(60, 600)));
+        }
+        faults.removeIf(fault -> daemons && fault.kind() == Kind.SCALE);
+        return new Story(
+                seed,
+                new ServiceSpec(
+                        daemons ? ServiceSpec.Kind.DAEMON_SET : spec.kind(),
+                        spec.members(),
+                        spec.start(),
+                        spec.readiness(),
+                        daemons ? Budget.NONE : spec.budget(),
+                        spec.group(),
+                        spec.setting(),
+                        shape),
+                faults);
+    }
 
- /** Draws a basic story, and may make it a pair, give it a primary, and add a fault of the network or an agent. */
- private static Story drawPlain(int seed) {
+    /** Draws a basic story, and may make it a pair, give it a primary, and add a fault of the network or an agent. */
+    private static Story drawPlain(int seed) {
         Story basic = drawBasic(seed);
         SplittableRandom random = new SplittableRandom(~seed).split();
         ServiceSpec spec = basic.spec;
@@ -132,7 +148,11 @@ record Story(int seed, ServiceSpec spec, List<ServiceFault> faults) {
     }
 
     private static ServiceSpec spec(SplittableRandom random) {
-        ServiceSpec.Kind kind = pick(random, ServiceSpec.Kind.ORDERED_STATEFUL_SET, ServiceSpec.Kind.PARALLEL_STATEFUL_SET, ServiceSpec.Kind.DEPLOYMENT);
+        ServiceSpec.Kind kind = pick(
+                random,
+                ServiceSpec.Kind.ORDERED_STATEFUL_SET,
+                ServiceSpec.Kind.PARALLEL_STATEFUL_SET,
+                ServiceSpec.Kind.DEPLOYMENT);
         int loadSeconds = random.nextInt(1, pick(random, 15, 90, 90, 200, 590));
         boolean hasProbe = random.nextInt(4) > 0;
         Start start = new Start(

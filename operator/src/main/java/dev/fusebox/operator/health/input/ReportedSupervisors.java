@@ -22,6 +22,7 @@ import java.util.stream.Stream;
  * @param checksPending whether one of the checks has yet to pass
  * @param answersLate whether the application has missed a check, but passed it when given more time
  * @param lastPass when a check that fails or is pending is last known to have passed, by the node's clock
+ * @param miss why a check that is pending has last failed
  */
 public record ReportedSupervisors(
         boolean reporting,
@@ -30,9 +31,10 @@ public record ReportedSupervisors(
         boolean checksPassed,
         boolean checksPending,
         boolean answersLate,
-        Optional<Instant> lastPass) {
-    static final ReportedSupervisors UNHEARD =
-            new ReportedSupervisors(false, false, List.of(), false, false, false, Optional.empty());
+        Optional<Instant> lastPass,
+        SupervisorReports.Miss miss) {
+    static final ReportedSupervisors UNHEARD = new ReportedSupervisors(
+            false, false, List.of(), false, false, false, Optional.empty(), SupervisorReports.Miss.MISS_UNSPECIFIED);
 
     /**
      * Returns the state after a further message of the agent. When the message names no supervisor, as after a restart
@@ -52,7 +54,8 @@ public record ReportedSupervisors(
                 latest.getAnswersLate(),
                 Optional.of(latest.getLastPassUnixMilliseconds())
                         .filter(at -> at > 0)
-                        .map(Instant::ofEpochMilli));
+                        .map(Instant::ofEpochMilli),
+                latest.getMiss());
     }
 
     /**

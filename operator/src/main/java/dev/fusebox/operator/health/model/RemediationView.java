@@ -56,9 +56,18 @@ public record RemediationView(
         return new RemediationView(newer, decisions, abandoned, all, limits, against, done, actionDue);
     }
 
-    /** Returns the stall that the status shows. */
+    /** Returns the stall that the status shows. A missing right to repair is one only while a pod's repair waits for it. */
     public Optional<Stall> stall() {
-        return stalls.first();
+        return stalls.first()
+                .filter(_ -> !stalls.source().looksAhead()
+                        || decisions.stream()
+                                .anyMatch(decision -> !decision.action().isOnNode()
+                                        && decision.blockedBy().equals(Optional.of(Reason.RIGHTS_MISSING))));
+    }
+
+    /** Returns the stall that will come when a repair is needed. */
+    public Optional<Stall> stallAhead() {
+        return stalls.first().filter(_ -> stall().isEmpty());
     }
 
     /** Returns whether an agent older than 0.6.0 keeps the group from all repairs, whatever the policy allows. */

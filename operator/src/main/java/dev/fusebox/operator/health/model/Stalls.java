@@ -25,7 +25,7 @@ public record Stalls(Source source, Optional<Stall> first) {
          * {@code fusebox.dev/resume}.
          */
         MANUAL_REFORM,
-        /** The group has used up its allowed number of repairs. */
+        /** A member needs a repair, and the group has used up its allowed number. */
         BUDGET,
         /**
          * A PodDisruptionBudget refuses a repair, or a back-off or the limit on the number of repairs delays a pod's
@@ -39,9 +39,7 @@ public record Stalls(Source source, Optional<Stall> first) {
          * so no silent pod is replaced.
          */
         UNREACHABLE_AGENTS,
-        /** The spec asks for actions on nodes, which an administrator has not allowed for the group's namespace. */
-        NODE_GRANT,
-        /** The operator lacks an RBAC right. */
+        /** The operator lacks the RBAC right to watch something. */
         RIGHTS,
         /** The group has more pods, or the operator more agents, than is supported. */
         SIZE_LIMIT,
@@ -63,7 +61,16 @@ public record Stalls(Source source, Optional<Stall> first) {
         LONG_START,
         /** A rule has blocked the repair of a failed member for a long time. */
         BLOCKED_REPAIR,
-        NONE
+        /** The spec asks for actions on nodes, which an administrator has not allowed for the group's namespace. */
+        NODE_GRANT,
+        /** The operator lacks the RBAC right for a repair that the spec asks for. */
+        REPAIR_RIGHTS,
+        NONE;
+
+        /** Returns whether the check finds its stall before any repair is needed. */
+        boolean looksAhead() {
+            return this == NODE_GRANT || this == REPAIR_RIGHTS;
+        }
     }
 
     /** Adds the result of a check, which runs only if its stall would be shown. */

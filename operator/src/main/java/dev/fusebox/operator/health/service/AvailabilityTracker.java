@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -41,6 +42,7 @@ public final class AvailabilityTracker {
 
     private final AgentStates agents;
 
+    private final ServedMembers served = new ServedMembers();
     private Map<String, MemberStart> starts = Map.of();
     /** Whether a member has failed since the group last had all its pods healthy. */
     private boolean afterFailure;
@@ -105,6 +107,8 @@ public final class AvailabilityTracker {
         boolean recovers = afterFailure && ready < mostReady;
         // Fewer pods exist than are wanted, as when a StatefulSet creates each only once the last is ready.
         boolean oneByOne = selected.size() < Math.min(wanted.orElse(0), spec.minMembers());
+        boolean checkPasses =
+                selected.stream().anyMatch(pod -> agents.supervisors(pod.uid()).checksPassed());
         Map<String, Startup> startups = new HashMap<>();
         starts.forEach((uid, start) -> {
             // An agent runs its checks only from the pod's first epoch on. So when the group has a check, or its pods
@@ -114,8 +118,13 @@ public final class AvailabilityTracker {
             boolean unchecked = oneByOne || spec.application().isPresent();
             boolean awaitsReadiness = recovers || (unchecked && !agents.applicationHealthy(uid));
             PodFact pod = Objects.requireNonNull(now.byUid().get(uid));
+            Startup startup = start.update(
+                    pod, checks(uid, spec, checkPasses), awaitsReadiness, lost.test(pod.node()), now.nowNanos());
+            boolean unready = spec.isService()
+                    && pod.ready() == ConditionStatus.FALSE
+                    && pod.containers().start().lostReadiness();
             startups.put(
-                    uid, start.update(pod, checks(uid, spec), awaitsReadiness, lost.test(pod.node()), now.nowNanos()));
+                    uid, unready && startup.equals(Startup.DONE) ? new Startup(Startup.Phase.UNREADY, false) : startup);
         });
         startups.values().removeIf(Startup.DONE::equals);
         // When a starting or terminating pod loses its node, no incident records it, so the failure is noted here.
@@ -137,10 +146,14 @@ public final class AvailabilityTracker {
         int expected = Math.max(
                 wanted.orElse(failedLeft.isEmpty() ? selected.size() : before),
                 selected.size() + RankOrder.gaps(failedLeft, selected).size());
-        long healthy = well.stream().filter(uid -> !startups.containsKey(uid)).count();
-        afterFailure &= healthy < Math.max(expected, selected.size());
+        Set<String> healthy =
+                well.stream().filter(uid -> !startups.containsKey(uid)).collect(Collectors.toSet());
+        Set<String> uids = selected.stream().map(PodFact::uid).collect(Collectors.toSet());
+        served.update(uids, healthy, now.nowNanos());
+        afterFailure &= healthy.size() < Math.max(expected, selected.size());
         size = afterFailure ? Math.max(expected, selected.size()) : selected.size();
-        return new Availability(startups, wanted, afterFailure, size - selected.size());
+        return new Availability(
+                startups, wanted, afterFailure, size - selected.size(), served.most(), served.unproven(uids));
     }
 
     /**
@@ -172,7 +185,7 @@ public final class AvailabilityTracker {
     }
 
     /** Collects what the pod's agent says about its checks, and how long the agent needs to find that one fails. */
-    private MemberStart.Checks checks(String uid, GroupSpec spec) {
+    private MemberStart.Checks checks(String uid, GroupSpec spec, boolean passesElsewhere) {
         ReportedSupervisors reported = agents.supervisors(uid);
         long windowMilliseconds = spec.application()
                 .map(check -> ((long) check.getPeriodMilliseconds() + check.getTimeoutMilliseconds())
@@ -184,6 +197,8 @@ public final class AvailabilityTracker {
                 reported.checksPending(),
                 agents.applicationFailed(uid),
                 reported.lastPass(),
+                reported.miss(),
+                passesElsewhere,
                 CHECK_REPORT_DELAY.plusMillis(windowMilliseconds));
     }
 

@@ -8,16 +8,19 @@ import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.health.model.Since;
 import dev.fusebox.operator.rules.Startup;
 import dev.fusebox.operator.rules.Startup.Phase;
+import dev.fusebox.proto.v1.SupervisorReports;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * Tracks whether one pod's application is still starting. A member that is starting does not count as healthy, and the
  * rules for repairing failed pods leave it time, so that Fusebox does not evict a server that is only loading.
  *
- * <p>A start begins with each run of the application's container. It lasts until the container has passed its startup
- * probe and the application check has passed, if the pod has them. The check is a health check that the pod's agent
+ * <p>A start begins with each run of one of the pod's containers. It lasts until all have passed their startup probes,
+ * and the application check or a readiness probe has passed, if the pod has them. The check is a health check that the pod's agent
  * runs. The agent cannot tell by itself whether a start is over: it remembers a pass across a restart of the container,
  * and forgets it when the agent restarts. So this class combines the agent's reports with the pod's status. Not
  * thread-safe; time is an argument.
@@ -45,13 +48,13 @@ final class MemberStart {
     /** This many restarts without a run in between that became ready or lasted {@link #STEADY_RUN} are a crash loop. */
     private static final int CRASH_LOOP_RESTARTS = 3;
 
-    /** How long a check that had passed in this run has been pending again, as after a restart of the agent. */
+    /** How long the check has been pending although the start is over, as after a restart of the agent. */
     private final Since pendingAgain = new Since();
 
     private PodFact pod;
     private Startup startup = Startup.DONE;
-    /** The container's restart count when it last worked. Only later restarts count towards a crash loop. */
-    private int restartsWhenWorking;
+    /** The containers' restart counts when the pod last worked. Only later restarts count towards a crash loop. */
+    private List<Integer> restartsWhenWorking;
 
     private int patienceSeconds;
 
@@ -80,6 +83,8 @@ final class MemberStart {
      * @param pending whether a check has yet to pass
      * @param failed whether the agent reports a failure of the application
      * @param lastPass when a check that fails or is pending is last known to have passed, by the node's clock
+     * @param miss why the check that is pending has last failed
+     * @param passesElsewhere whether the check passes in some member, and so is known to be right
      * @param window the time that an agent needs to find and report that a check fails
      */
     record Checks(
@@ -88,14 +93,17 @@ final class MemberStart {
             boolean pending,
             boolean failed,
             Optional<Instant> lastPass,
+            SupervisorReports.Miss miss,
+            boolean passesElsewhere,
             Duration window) {}
 
     /** Begins to track a pod. A start that is already under way is dated by the pod's status. */
     MemberStart(PodFact first, long nowNanos, Instant wall) {
         pod = first;
         // When the container is down at first sight, all its restarts count towards a crash loop. Otherwise none does.
-        restartsWhenWorking =
-                start().stage() == Stage.DOWN ? 0 : first.containers().restarts();
+        restartsWhenWorking = first.containers().restartsOfEach().stream()
+                .map(count -> start().stage() == Stage.DOWN ? 0 : count)
+                .toList();
         Instant since = start().since().filter(wall::isAfter).orElse(wall);
         beganNanos = nowNanos - Math.min(Duration.between(since, wall).toSeconds(), Integer.MAX_VALUE) * 1_000_000_000L;
     }
@@ -108,7 +116,7 @@ final class MemberStart {
     /** Returns whether the pod's container is down, or has restarted since the last update. */
     boolean showsCrash(PodFact now) {
         return now.containers().start().stage() == Stage.DOWN
-                || now.containers().restarts() > pod.containers().restarts();
+                || now.containers().restartsOfAll() > pod.containers().restartsOfAll();
     }
 
     /**
@@ -121,24 +129,45 @@ final class MemberStart {
     Startup update(PodFact now, Checks checks, boolean awaitsReadiness, boolean nodeLost, long nowNanos) {
         Stage stage = now.containers().start().stage();
         boolean sameStage = stage.runs() ? start().stage().runs() : stage == start().stage();
-        if (!sameStage || now.containers().restarts() != pod.containers().restarts()) {
+        if (!sameStage || now.containers().restartsOfAll() != pod.containers().restartsOfAll()) {
             begin(nowNanos);
         }
         pod = now;
         if (stage.runs()) {
             checks.attachedNanos().ifPresent(attached -> observe(checks, attached, nowNanos));
         }
-        pendingAgain.update(passedNanos.isPresent() && checks.pending(), nowNanos);
+        pendingAgain.update((passedNanos.isPresent() || hasProvedReady()) && checks.pending(), nowNanos);
         Phase phase = phase(checks, awaitsReadiness, nowNanos);
-        if (nodeLost && phase != Phase.DONE) {
+        if (nodeLost && (phase == Phase.PROTECTED || phase == Phase.UNPROTECTED)) {
             phase = Phase.DOWN;
         }
         if (phase == Phase.DONE && (hasBeenReady() || age(nowNanos).compareTo(STEADY_RUN) >= 0)) {
-            restartsWhenWorking = pod.containers().restarts();
+            restartsWhenWorking = pod.containers().restartsOfEach();
         }
-        boolean crashLoop = pod.containers().restarts() - restartsWhenWorking >= CRASH_LOOP_RESTARTS;
-        startup = phase == Phase.DONE ? Startup.DONE : new Startup(phase, crashLoop);
+        boolean unexplained = phase == Phase.UNCHECKED
+                || (phase == Phase.UNPROTECTED && age(nowNanos).toSeconds() >= patienceSeconds);
+        startup = phase == Phase.DONE
+                ? Startup.DONE
+                : new Startup(phase, isInCrashLoop(), unexplained ? text(checks.miss()) : "");
         return startup;
+    }
+
+    private boolean isInCrashLoop() {
+        List<Integer> restarts = pod.containers().restartsOfEach();
+        boolean initLoops =
+                pod.containers().isStranded() && pod.containers().comingBack().orElse(0) >= CRASH_LOOP_RESTARTS;
+        return initLoops
+                || IntStream.range(0, Math.min(restarts.size(), restartsWhenWorking.size()))
+                        .anyMatch(index -> restarts.get(index) - restartsWhenWorking.get(index) >= CRASH_LOOP_RESTARTS);
+    }
+
+    private static String text(SupervisorReports.Miss miss) {
+        return switch (miss) {
+            case REFUSED -> "the connection is refused";
+            case TIMED_OUT -> "no answer comes in time";
+            case WRONG_ANSWER -> "the answer is not the expected one";
+            case MISS_UNSPECIFIED, UNRECOGNIZED -> "";
+        };
     }
 
     private void begin(long nowNanos) {
@@ -213,12 +242,19 @@ final class MemberStart {
 
     /**
      * Returns the phase of a container that has passed its startup probe, or has none. While it waits for its check or
-     * its readiness, it is protected from repairs for as long as the startup probe would have allowed. When a check had
-     * passed and a restarted agent finds it pending, it counts as failing once that agent has had the time to run it.
+     * its readiness, it is protected from repairs for as long as the startup probe would have allowed. When the start is
+     * over and the check is pending, the agent gets the time to run it. The check then counts as failing if the member has
+     * passed it before, or if others pass it and the pod is no longer ready.
      */
     private Phase afterStartupProbe(Checks checks, boolean awaitsReadiness, long nowNanos) {
         if (passedNanos.isPresent() && !checks.pending()) {
             return Phase.DONE;
+        }
+        if (passedNanos.isEmpty()
+                && checks.pending()
+                && hasProvedReady()
+                && pendingAgain.length(nowNanos).compareTo(checks.window()) >= 0) {
+            return start().lostReadiness() && checks.passesElsewhere() ? Phase.FAILS_CHECK : Phase.UNCHECKED;
         }
         if (passedNanos.isPresent()) {
             return pendingAgain.length(nowNanos).compareTo(checks.window()) < 0 ? Phase.UNPROTECTED : Phase.FAILS_CHECK;
@@ -231,7 +267,7 @@ final class MemberStart {
 
     /** Returns a message for the condition Stalled if the start has taken too long; empty while it has time. */
     Optional<String> overdue(long nowNanos) {
-        if (startup.phase() == Phase.DONE || passedNanos.isPresent()) {
+        if (startup.phase() == Phase.DONE || startup.phase() == Phase.FAILS_CHECK || passedNanos.isPresent()) {
             return Optional.empty();
         }
         String its = "Pod " + pod.name() + " has not started ";
@@ -242,6 +278,13 @@ final class MemberStart {
         }
         // While the startup probe runs, the start is not late, because the kubelet decides when its time is up.
         boolean late = start().stage() == Stage.STARTED && agentConnected && isPastLimit(nowNanos);
+        if (!startup.miss().isEmpty()) {
+            return Optional.of(
+                            "Pod " + pod.name() + " has never passed the group's application check, because "
+                                    + startup.miss()
+                                    + ". It does not count as healthy. Read its log, and check the port and the request in detection.application.")
+                    .filter(_ -> late || start().outlastedProbe());
+        }
         String time = start().probeSeconds() == 0
                 ? "in patienceSeconds and ten more minutes"
                 : "in the " + start().probeSeconds() + " s that its startup probe allows";
@@ -254,6 +297,11 @@ final class MemberStart {
         long limitSeconds =
                 start().probeSeconds() == 0 ? patienceSeconds + EXTRA_START_SECONDS : start().probeSeconds();
         return age(nowNanos).toSeconds() >= limitSeconds;
+    }
+
+    /** Returns whether a readiness probe has passed in this run. */
+    private boolean hasProvedReady() {
+        return start().probesReadiness() && (pod.ready() == ConditionStatus.TRUE || start().lostReadiness());
     }
 
     private boolean hasBeenReady() {

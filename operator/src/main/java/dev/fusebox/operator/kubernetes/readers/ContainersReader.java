@@ -2,8 +2,10 @@ package dev.fusebox.operator.kubernetes.readers;
 
 import dev.fusebox.operator.facts.CommandFact;
 import dev.fusebox.operator.facts.ContainerStart;
+import dev.fusebox.operator.facts.ContainerStart.Stage;
 import dev.fusebox.operator.facts.PodDiagnosis;
 import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.facts.Rerun;
 import dev.fusebox.operator.facts.RunOptions;
 import dev.fusebox.operator.facts.RunRules;
 import io.fabric8.kubernetes.api.model.Container;
@@ -15,6 +17,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodStatus;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -29,6 +32,17 @@ final class ContainersReader {
 
     /** The program {@code fusebox-run}, as a word of a command line or of a script. */
     private static final Pattern SUPERVISOR = Pattern.compile("(^|[\\s/\"'])fusebox-run($|[\\s\"'])");
+
+    /**
+     * Orders the starts of a pod's containers, with the one that is furthest behind first. A container within its
+     * startup probe comes before one that has crashed, because a restart of the pod would cost it its progress.
+     */
+    private static final Comparator<ContainerStart> FURTHEST_BEHIND = Comparator.comparing(
+                    (ContainerStart start) -> List.of(Stage.PROBING, Stage.DOWN, Stage.PREPARING, Stage.STARTED)
+                            .indexOf(start.stage()))
+            .thenComparing(
+                    start -> start.since().orElse(Instant.EPOCH).plusSeconds(start.probeSeconds()),
+                    Comparator.reverseOrder());
 
     private final Pod pod;
     private final Optional<PodStatus> status;
@@ -47,30 +61,42 @@ final class ContainersReader {
     /** Returns the containers' state. The end or restart of another container is not attributed to the application. */
     PodFact.Containers fact(boolean injected) {
         Optional<ContainerStatus> application = application().flatMap(this::status);
-        OptionalInt comingBack = Stream.concat(
+        boolean terminated = application.flatMap(ContainersReader::end).isPresent();
+        RerunReader rerun = new RerunReader(status.orElseGet(PodStatus::new), pod.getSpec());
+        Stream<ContainerStatus> restarting = Stream.concat(
                         pod.getSpec().getContainers().stream(),
                         pod.getSpec().getInitContainers().stream().filter(c -> "Always".equals(c.getRestartPolicy())))
                 .filter(c -> end(c).filter(e -> comesBack(c, e)).isPresent())
-                .mapToInt(c -> restarts(status(c.getName())))
+                .flatMap(c -> status(c.getName()).stream());
+        OptionalInt comingBack = Stream.concat(restarting, rerun.failingInit().filter(_ -> terminated))
+                .mapToInt(c -> restarts(Optional.of(c)))
                 .max();
         return new PodFact.Containers(
-                application.flatMap(ContainersReader::end).isPresent(),
+                terminated,
                 comingBack,
                 restarts(application),
                 failure(),
                 workers.stream().anyMatch(c -> !comesBack(c, 0)),
                 hasUnhealthyDevice(),
-                injected ? start() : ContainerStart.STARTED);
+                injected ? start(rerun.read(otherRestarts())) : ContainerStart.STARTED);
     }
 
-    /** An application that has ended for good is not starting. */
-    private ContainerStart start() {
+    private List<Integer> otherRestarts() {
         return workers.stream()
-                .filter(container -> application().equals(Optional.of(container.getName())))
+                .map(Container::getName)
+                .filter(name -> !application().equals(Optional.of(name)))
+                .map(name -> restarts(status(name)))
+                .toList();
+    }
+
+    /** A container that has ended for good is not starting. */
+    private ContainerStart start(Rerun rerun) {
+        return workers.stream()
                 .filter(container ->
                         end(container).filter(end -> !comesBack(container, end)).isEmpty())
-                .findFirst()
-                .map(container -> new StartReader(status.orElseGet(PodStatus::new), pod.getSpec(), container).read())
+                .map(container ->
+                        new StartReader(status.orElseGet(PodStatus::new), pod.getSpec(), container).read(rerun))
+                .min(FURTHEST_BEHIND)
                 .orElse(ContainerStart.STARTED);
     }
 

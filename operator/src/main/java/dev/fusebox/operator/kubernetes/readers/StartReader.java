@@ -2,6 +2,7 @@ package dev.fusebox.operator.kubernetes.readers;
 
 import dev.fusebox.operator.facts.ContainerStart;
 import dev.fusebox.operator.facts.ContainerStart.Stage;
+import dev.fusebox.operator.facts.Rerun;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStateRunning;
@@ -21,17 +22,17 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Reads how far the start of a pod's application has got. It compares only times of the same node. Pure.
+ * Reads how far the start of one container has got. It compares only times of the same node. Pure.
  *
- * @param application the spec of the application's container
+ * @param container the spec of that container
  */
-record StartReader(PodStatus pod, PodSpec spec, Container application) {
-    private static final String RESTARTING = "RestartingAllContainers";
+record StartReader(PodStatus pod, PodSpec spec, Container container) {
+    static final String RESTARTING = "RestartingAllContainers";
 
     /** A container waits for these reasons while its pod gets on. Every other reason names an error. */
     private static final Set<String> ON_ITS_WAY = Set.of("PodInitializing", "ContainerCreating", RESTARTING);
 
-    ContainerStart read() {
+    ContainerStart read(Rerun rerun) {
         Optional<Instant> running = state().map(ContainerState::getRunning)
                 .map(ContainerStateRunning::getStartedAt)
                 .flatMap(ContainersReader::instant);
@@ -43,7 +44,9 @@ record StartReader(PodStatus pod, PodSpec spec, Container application) {
                 probe().filter(this::hasEndedLastRun).isPresent(),
                 condition("Ready", "False").isEmpty(),
                 running.filter(this::becameUnreadyAfter).isPresent(),
-                untilReady());
+                untilReady(),
+                spec.getContainers().stream().anyMatch(any -> any.getReadinessProbe() != null),
+                rerun);
     }
 
     private Optional<Duration> untilReady() {
@@ -158,7 +161,7 @@ record StartReader(PodStatus pod, PodSpec spec, Container application) {
     }
 
     private Optional<Probe> probe() {
-        return Optional.ofNullable(application.getStartupProbe());
+        return Optional.ofNullable(container.getStartupProbe());
     }
 
     private Optional<ContainerStateTerminated> lastEnd() {
@@ -172,7 +175,7 @@ record StartReader(PodStatus pod, PodSpec spec, Container application) {
 
     private Optional<ContainerStatus> status() {
         return pod.getContainerStatuses().stream()
-                .filter(container -> container.getName().equals(application.getName()))
+                .filter(its -> its.getName().equals(container.getName()))
                 .findFirst();
     }
 

@@ -13,6 +13,7 @@ import dev.fusebox.proto.v1.VerdictKind;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -21,8 +22,8 @@ import java.util.stream.Collectors;
 /**
  * Tells the rules for repairs how the rest of a group is doing, as one {@link Members} value for each suspect (a member
  * that may need a repair). In a service such as a replicated database, a failed member may only be slow, and the others
- * may need it for their quorum. So the rules delay its repair while another member is away, which means starting, down
- * or missing. Such delays have limits, and this class keeps their timers. Not thread-safe.
+ * may need it for their quorum. So the rules delay its repair while a member that the service has had is away, which means
+ * starting, down or missing. Such delays have limits, and this class keeps their timers. Not thread-safe.
  */
 public final class MemberViews {
     /**
@@ -30,6 +31,9 @@ public final class MemberViews {
      * restart of only the agent does not make a wait begin anew.
      */
     private final Map<String, Waits> failures = new HashMap<>();
+
+    /** A restarted agent needs up to this long to find again that its application answers late. */
+    private static final int SLOW_MEMORY_SECONDS = 30;
 
     private static final class Waits {
         /** The pod's restart count when it became a suspect. */
@@ -39,6 +43,8 @@ public final class MemberViews {
         long updatedNanos;
         /** For how long another member has been away, since this failure began or the group's last repair. */
         long otherAwayNanos;
+
+        Optional<Long> slowNanos = Optional.empty();
 
         Waits(int restarts, long nowNanos) {
             this.restarts = restarts;
@@ -64,31 +70,32 @@ public final class MemberViews {
         Availability availability = state.availability();
         forgetEndedFailures(state, state.healthyMembers());
         Set<String> well = well(state, suspects, cluster);
-        Set<String> away = state.selected().stream()
+        Set<String> present = state.selected().stream()
                 .filter(pod ->
-                        isAway(availability.of(pod.uid())) || cluster.stale().contains(pod.node()))
+                        !isAway(availability.of(pod.uid())) && !cluster.stale().contains(pod.node()))
                 .map(PodFact::uid)
                 .collect(Collectors.toSet());
-        int size = availability.wanted().orElse(state.selected().size() + availability.unreplaced());
-        boolean podIsMissing =
-                state.selected().size() < size || !state.unreplaced().isEmpty();
+        int pods = availability.wanted().orElse(state.selected().size() + availability.unreplaced());
+        int members = Math.min(pods, availability.mostHealthy());
+        int size = availability.wanted().orElse(members);
         long nowNanos = cluster.now().nanos();
         Map<String, Members> views = new HashMap<>();
         for (PodFact pod : suspects.keySet()) {
             Waits waits = failures.computeIfAbsent(
-                    pod.uid(), uid -> new Waits(pod.containers().restarts(), nowNanos));
+                    pod.uid(), uid -> new Waits(pod.containers().restartsOfAll(), nowNanos));
             // When the command runs under fusebox-run, its failure has ended all commands. Keeping the member would
             // keep nothing going, so none of the delays applies.
             boolean mayServe = !cluster.isSupervised(pod, state.key());
-            boolean otherAway = mayServe && (podIsMissing || away.size() > (away.contains(pod.uid()) ? 1 : 0));
+            int othersPresent = present.size() - (present.contains(pod.uid()) ? 1 : 0);
+            boolean otherAway = mayServe
+                    && (othersPresent + 1 < members || !state.unreplaced().isEmpty());
             waits.otherAwayNanos += otherAway ? nowNanos - waits.updatedNanos : 0;
             waits.updatedNanos = nowNanos;
-            boolean slow = cluster.answersLate(pod);
+            waits.slowNanos = cluster.answersLate(pod)
+                    ? Optional.of(nowNanos)
+                    : waits.slowNanos.filter(at -> cluster.now().secondsSince(at) < SLOW_MEMORY_SECONDS);
             int othersWell = well.size() - (well.contains(pod.uid()) ? 1 : 0);
-            // The last three values serve two rules. When many members fail at once, repairs normally stop, but a
-            // member
-            // that has failed for long beside a working one is still repaired. When a member only answers its health
-            // check late, and no majority works without it, it is kept for the quorum.
+
             views.put(
                     pod.uid(),
                     new Members(
@@ -97,8 +104,9 @@ public final class MemberViews {
                                     ? OptionalLong.of(TimeUnit.NANOSECONDS.toSeconds(waits.otherAwayNanos))
                                     : OptionalLong.empty(),
                             mayServe && othersWell > 0 ? cluster.now().secondsSince(waits.sinceNanos) : 0,
-                            mayServe && slow,
-                            othersWell <= size / 2));
+                            mayServe && waits.slowNanos.isPresent(),
+                            othersWell <= size / 2,
+                            !availability.unproven().contains(pod.uid())));
         }
         return views;
     }
@@ -134,16 +142,18 @@ public final class MemberViews {
     private void forgetEndedFailures(GroupState state, Set<String> healthy) {
         Map<String, Integer> restarts = state.selected().stream()
                 .filter(pod -> !healthy.contains(pod.uid()))
-                .collect(Collectors.toMap(PodFact::uid, pod -> pod.containers().restarts()));
+                .collect(Collectors.toMap(PodFact::uid, pod -> pod.containers().restartsOfAll()));
         failures.entrySet()
                 .removeIf(failure -> failure.getValue().restarts != restarts.getOrDefault(failure.getKey(), -1));
     }
 
     /**
-     * Returns whether a member is starting or down. A member that only fails its application check is not away, because
+     * Returns whether a member is starting, is down, or is not known to work. A member that only fails its application check is not away, because
      * two hung members would otherwise wait for each other.
      */
     private static boolean isAway(Startup startup) {
-        return startup.isStarting() || startup.phase() == Startup.Phase.DOWN;
+        return startup.isStarting()
+                || startup.phase() == Startup.Phase.DOWN
+                || startup.phase() == Startup.Phase.UNCHECKED;
     }
 }

@@ -44,6 +44,11 @@ final class Attempts {
         return nowNanos - dueNanos >= 0;
     }
 
+    /** Returns whether no attempt has been made since the facts last changed. */
+    boolean followsChange() {
+        return pauseNanos == 0;
+    }
+
     long firstDueNanos() {
         return firstDueNanos;
     }

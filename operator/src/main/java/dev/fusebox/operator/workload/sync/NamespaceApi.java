@@ -32,7 +32,9 @@ record NamespaceApi(ApiRequests requests, String namespace) {
 
     private static final int MAX_PROFILES = 500;
     private static final int WORKLOADS_PER_PAGE = 50;
-    private static final int MAX_PAGES = 40;
+
+    /** The most StatefulSets, and the most Deployments, that are listed. */
+    static final int MAX_WORKLOADS = 2_000;
 
     Read<JsonNode> workload(WorkloadKind kind, String name) {
         return kind.isKnown() ? named(kind.path(namespace), name, "read the workload") : new Read.Absent<>();
@@ -75,15 +77,21 @@ record NamespaceApi(ApiRequests requests, String namespace) {
         };
     }
 
-    /** Lists the StatefulSets and Deployments in small pages, because each holds a whole pod template. */
+    /**
+     * Lists the StatefulSets and Deployments in small pages, because each holds a whole pod template. Finds nothing in a
+     * namespace that has too many.
+     */
     Read<List<WantedReplicas>> allReplicas() {
         List<WantedReplicas> all = new ArrayList<>();
         for (String kind : WantedReplicas.KINDS) {
             String next = "";
             for (int page = 0; page == 0 || !next.isEmpty(); page++) {
+                if (page * WORKLOADS_PER_PAGE >= MAX_WORKLOADS) {
+                    return new Read.Absent<>();
+                }
                 Reply reply = requests.get(appsPath(kind) + "?limit=" + WORKLOADS_PER_PAGE
                         + (next.isEmpty() ? "" : "&continue=" + encode(next)));
-                if (!reply.good() || page == MAX_PAGES) {
+                if (!reply.good()) {
                     return new Read.Unknown<>(failure("list the workloads", reply));
                 }
                 reply.body().path("items").forEach(item -> all.add(WantedReplicas.of(kind, item)));

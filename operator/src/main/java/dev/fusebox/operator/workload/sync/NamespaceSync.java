@@ -92,7 +92,7 @@ final class NamespaceSync {
             label.expire();
             profiles.expire();
         }
-        replicas.beginPass();
+        replicas.beginPass(nowNanos());
         List<Task> tasks = tasks(pods, groups);
         Map<Object, Attempts> kept = new HashMap<>();
         long beganNanos = nowNanos();
@@ -164,7 +164,7 @@ final class NamespaceSync {
         boolean degraded = StatusComposer.isDegraded(Optional.ofNullable(object.getStatus()));
         long round = !degraded && ending.containsValue(true) ? nowNanos() / REPLICAS_NANOS : 0;
         return new Task("replicas " + group.uid(), List.of(ending, degraded, round), 0, attempts -> {
-            Outcome outcome = replicas.read(group, view);
+            Outcome outcome = replicas.read(group, view, attempts.followsChange());
             return degraded ? Outcome.RETRY : outcome;
         });
     }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.fusebox.operator.facts.Owner;
 import dev.fusebox.operator.hub.HubInput;
 import dev.fusebox.operator.kubernetes.requests.Read;
+import dev.fusebox.operator.status.GroupEvent;
 import dev.fusebox.operator.workload.ExistingGroup;
 import dev.fusebox.operator.workload.NamespaceView;
 import dev.fusebox.operator.workload.SelectedRoles;
@@ -11,11 +12,23 @@ import dev.fusebox.operator.workload.WantedReplicas;
 import dev.fusebox.operator.workload.WorkloadPod;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /** Tells the hub how many pods the workloads of a namespace's hand-written groups want. Not thread-safe. */
 final class ReplicaFeed {
+    /** While their pods do not change, the groups share one list of the workloads for this long. */
+    private static final long LIST_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    private static final GroupEvent TOO_MANY = new GroupEvent(
+            true,
+            "TooManyWorkloads",
+            "The namespace has more than " + NamespaceApi.MAX_WORKLOADS
+                    + " StatefulSets or Deployments, so the operator knows only of those that have pods. The group is not Ready while its workload wants"
+                    + " none. Move workloads to another namespace.");
+
     private final NamespaceApi api;
     private final Consumer<HubInput> hub;
     private final CachedRead<List<WantedReplicas>> all;
@@ -23,20 +36,29 @@ final class ReplicaFeed {
     /** The chart grants the right to read jobs only together with groups by label. */
     private final boolean mayReadJobs;
 
+    private long passNanos;
+    private long listedNanos;
+
     ReplicaFeed(NamespaceApi api, Consumer<HubInput> hub, boolean mayReadJobs) {
         this.mayReadJobs = mayReadJobs;
         this.api = api;
         this.hub = hub;
-        this.all = new CachedRead<>(api::allReplicas);
+        this.all = new CachedRead<>(() -> {
+            listedNanos = passNanos;
+            return api.allReplicas();
+        });
     }
 
-    /** Begins a pass, whose groups share one list of the workloads. */
-    void beginPass() {
-        all.expire();
+    void beginPass(long nowNanos) {
+        passNanos = nowNanos;
     }
 
-    /** Reads the workloads of the group's pods. A failed read leaves the hub with the last number. */
-    Outcome read(ExistingGroup group, NamespaceView view) {
+    /**
+     * Reads the workloads of the group's pods. A failed read leaves the hub with the last number.
+     *
+     * @param changed whether the group or its pods have changed, so that a list from an earlier pass may be wrong
+     */
+    Outcome read(ExistingGroup group, NamespaceView view, boolean changed) {
         List<WorkloadPod> pods = view.selectedBy(group.selector());
         // During a rollout, a Deployment's pods name it with the UIDs of several ReplicaSets.
         List<Owner> owners = pods.stream()
@@ -62,10 +84,24 @@ final class ReplicaFeed {
             return send(group, wanted);
         }
         // Only the list shows a workload that has no pod, such as the followers that a single leader waits for.
-        return all.get()
-                .found()
-                .map(listed -> send(group, WantedReplicas.sum(group.selector(), owners, listed)))
-                .orElse(Outcome.RETRY);
+        if (changed ? listedNanos != passNanos : passNanos - listedNanos >= LIST_NANOS) {
+            all.expire();
+        }
+        return switch (all.get()) {
+            case Read.Found<List<WantedReplicas>> listed ->
+                send(
+                        group,
+                        WantedReplicas.sum(
+                                group.selector(), owners, WantedReplicas.updated(listed.value(), workloads)));
+            case Read.Absent<List<WantedReplicas>> _ -> {
+                send(group, wanted);
+                yield new Outcome(
+                        true,
+                        new Owner("fusebox.dev/v1alpha1", "FailureGroup", group.name(), group.uid()),
+                        Optional.of(TOO_MANY));
+            }
+            case Read.Unknown<List<WantedReplicas>> _ -> Outcome.RETRY;
+        };
     }
 
     private Outcome readJobs(ExistingGroup group, List<SelectedRoles> jobs) {

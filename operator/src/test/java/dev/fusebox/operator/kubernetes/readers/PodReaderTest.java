@@ -47,7 +47,21 @@ class PodReaderTest {
     }
 
     private static PodFact.Containers containers(String containers, String initContainers) {
-        return pod("", containers, initContainers, "").containers();
+        return withStageOnly(pod("", containers, initContainers, "").containers());
+    }
+
+    /** StartReaderTest and RerunReaderTest have the rest of a start. */
+    private static PodFact.Containers withStageOnly(PodFact.Containers all) {
+        ContainerStart start =
+                new ContainerStart(all.start().stage(), Optional.empty(), 0, false, true, false, Optional.empty());
+        return new PodFact.Containers(
+                all.terminated(),
+                all.comingBack(),
+                all.restarts(),
+                all.failure(),
+                all.mayFinish(),
+                all.unhealthyDevice(),
+                start);
     }
 
     private static PodFact.Containers down(int restarts) {
@@ -252,13 +266,13 @@ class PodReaderTest {
         String proxy = "{name: proxy, restartCount: 2, %s}".formatted(RUNNING);
         String application = "{name: app, restartCount: 1, %s}".formatted(RUNNING);
         assertThat(containers(application + ", " + helper, proxy))
-                .isEqualTo(new PodFact.Containers(false, OptionalInt.of(7), 1, "", false));
-        assertThat(pod(
+                .isEqualTo(new PodFact.Containers(false, OptionalInt.of(7), 1, "", false, false, down(7).start()));
+        assertThat(withStageOnly(pod(
                                 ", annotations: {kubectl.kubernetes.io/default-container: side}",
                                 application + ", " + helper,
                                 "",
                                 "")
-                        .containers())
+                        .containers()))
                 .as("its owner says that it is the application")
                 .isEqualTo(down(7));
     }

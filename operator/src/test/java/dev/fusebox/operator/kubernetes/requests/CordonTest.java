@@ -71,7 +71,8 @@ class CordonTest {
                         api(name),
                         (pod, id, why) -> OrderResult.Outcome.OUTCOME_UNSPECIFIED,
                         () -> new Moment(0, Instant.EPOCH, true, 0))
-                .run(new Task.Release("shop/cart", planned, new ReleaseRule(30, 0), false, Optional.empty(), false));
+                .run(new Task.Release(
+                        "shop/cart", planned, new ReleaseRule(30, 0, false), false, Optional.empty(), false));
     }
 
     @ParameterizedTest

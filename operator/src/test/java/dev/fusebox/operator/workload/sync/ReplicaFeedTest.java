@@ -63,9 +63,31 @@ class ReplicaFeedTest {
         assertThat(ml.wanted).isEmpty();
 
         deployment("store", 0, "app: store");
-        ml.run(20);
-
+        ml.run(60);
         assertThat(ml.wanted).hasValue(0);
+    }
+
+    @Test
+    void groupsAtRestShareOneListForHalfAMinute() {
+        for (int number = 0; number < 100; number++) {
+            deployment("s" + number, 0, "app: s" + number);
+            ml.put("failuregroups", "s" + number, "spec: {selector: {matchLabels: {app: s" + number + "}}}");
+            ml.run(1);
+        }
+        ml.requests.clear();
+        ml.run(300);
+        assertThat(ml.requests).filteredOn("GET statefulsets"::equals).hasSizeBetween(1, 10);
+    }
+
+    @Test
+    void namespaceWithTooManyDeploymentsIsReportedAndASinglePodStillCounts() {
+        deployment("store", 1, "app: store").start(1);
+        for (int number = 0; number < NamespaceApi.MAX_WORKLOADS; number++) {
+            deployment("s" + number, 0, "app: other");
+        }
+        ml.run(60);
+        assertThat(ml.wanted).hasValue(1);
+        assertThat(ml.events).singleElement().asString().contains("TooManyWorkloads", "more than 2000");
     }
 
     @Test

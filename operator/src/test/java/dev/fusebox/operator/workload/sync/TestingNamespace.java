@@ -268,7 +268,23 @@ final class TestingNamespace implements ApiRequests {
                                         .asText()
                                         .equals(term[1])))
                         .toList());
-        return new Reply(200, list);
+        return new Reply(200, resource.equals("deployments") ? page(list, path) : list);
+    }
+
+    private static ObjectNode page(ObjectNode whole, String path) {
+        int limit = Integer.parseInt(path.replaceAll(".*limit=|&.*", ""));
+        int first = path.contains("continue=") ? Integer.parseInt(path.replaceAll(".*continue=", "")) : 0;
+        ObjectNode page = JsonNodeFactory.instance.objectNode();
+        page.putArray("items")
+                .addAll(whole.path("items")
+                        .valueStream()
+                        .skip(first)
+                        .limit(limit)
+                        .toList());
+        if (first + limit < whole.path("items").size()) {
+            page.putObject("metadata").put("continue", String.valueOf(first + limit));
+        }
+        return page;
     }
 
     private void merge(String resource, ObjectNode object, JsonNode patch) {

@@ -32,8 +32,8 @@ final class Container {
         /** Has ended, and the kubelet has not decided about its next start. */
         TERMINATED,
         BACKING_OFF,
- WITHOUT_IMAGE,
- /** Has been removed for a restart in place. */
+        WITHOUT_IMAGE,
+        /** Has been removed for a restart in place. */
         REMOVED
     }
 
@@ -70,11 +70,18 @@ final class Container {
     }
 
     /** Starts a container that does not run, and is ready at once. */
- void runWithoutProbes() { if (!runs() && tryStart()) { started = true; ready = true; } }
+    void runWithoutProbes() {
+        if (!runs() && tryStart()) {
+            started = true;
+            ready = true;
+        }
+    }
 
- void failToPull() { state = State.WITHOUT_IMAGE; }
+    void failToPull() {
+        state = State.WITHOUT_IMAGE;
+    }
 
- /** Ends the run. The first restart comes at once, and later ones after 10, 20 and up to 300 s. */
+    /** Ends the run. The first restart comes at once, and later ones after 10, 20 and up to 300 s. */
     void end(int exitCode, String reason) {
         if (!runs()) {
             return;
@@ -126,7 +133,7 @@ final class Container {
             case TERMINATED -> lastEnd.orElseThrow();
             case BACKING_OFF -> waiting("CrashLoopBackOff");
             case WITHOUT_IMAGE -> waiting("ImagePullBackOff");
-case REMOVED -> waiting(RESTARTING);
+            case REMOVED -> waiting(RESTARTING);
         };
         return "{'name':'%s','started':%b,'ready':%b,'restartCount':%d,'state':%s,'lastState':%s}"
                 .formatted(

@@ -19,7 +19,9 @@ final class DaemonSetController implements Runnable {
                 service.createPod(Service.NAME + "-d" + created++, index, service.revision());
             }
         }
-        List<ServicePod> old = service.pods().stream().filter(pod -> pod.revision != service.revision()).toList();
+        List<ServicePod> old = service.pods().stream()
+                .filter(pod -> pod.revision != service.revision())
+                .toList();
         old.stream().filter(pod -> !pod.isReady()).forEach(service::delete);
         if (service.pods().stream().allMatch(pod -> pod.isReady() && !pod.isDeleted())) {
             old.stream().findFirst().ifPresent(service::delete);

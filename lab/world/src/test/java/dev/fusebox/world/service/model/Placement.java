@@ -37,7 +37,8 @@ final class Placement {
         asked.add(slot);
         if (pendingPaths.putIfAbsent(slot, PodObject.PODS + name) == null) {
             service.world.log(name + " fits no node");
-            service.world.api.store(PodObject.PODS + name, PodTemplate.pending(service, name, index, revision, "pending" + created++));
+            service.world.api.store(
+                    PodObject.PODS + name, PodTemplate.pending(service, name, index, revision, "pending" + created++));
         }
         return node;
     }
@@ -46,7 +47,9 @@ final class Placement {
     void run(Runnable controller) {
         asked.clear();
         controller.run();
-        List.copyOf(pendingPaths.keySet()).stream().filter(slot -> !asked.contains(slot)).forEach(this::withdraw);
+        List.copyOf(pendingPaths.keySet()).stream()
+                .filter(slot -> !asked.contains(slot))
+                .forEach(this::withdraw);
     }
 
     private Optional<SimNode> find(int index) {

@@ -28,7 +28,7 @@ final class PodObject {
     /** The init container and the agent's, as far as the pod has them. */
     private final List<Container> initContainers;
 
- private final List<Container> containers;
+    private final List<Container> containers;
 
     /** The status as the kubelet has last reported it. */
     private final ObjectNode own = (ObjectNode) Service.json("{}");
@@ -48,7 +48,8 @@ final class PodObject {
         path = PODS + pod.name;
         initContainers = Stream.concat(pod.init.stream(), pod.sidecar.stream().map(its -> its.container))
                 .toList();
- containers = Stream.concat(pod.companion.stream(), Stream.of(pod.main.container)).toList();
+        containers = Stream.concat(pod.companion.stream(), Stream.of(pod.main.container))
+                .toList();
     }
 
     boolean isReady() {
@@ -101,7 +102,7 @@ final class PodObject {
             return;
         }
         List<Object> version = new ArrayList<>(List.of(pod.restarting));
- containers.forEach(container -> version.add(container.version()));
+        containers.forEach(container -> version.add(container.version()));
         initContainers.forEach(container -> version.add(container.version()));
         if (!version.equals(reportedVersion)) {
             reportedVersion = version;
@@ -152,7 +153,8 @@ final class PodObject {
         Container main = pod.main.container;
         // A pod stays Initialized during a restart in place, although its phase returns to Pending.
         initialized |= initContainers.stream().allMatch(container -> container.ready);
-        containersReady = Stream.concat(containers.stream(), initContainers.stream()).allMatch(container -> container.ready);
+        containersReady =
+                Stream.concat(containers.stream(), initContainers.stream()).allMatch(container -> container.ready);
         boolean pending = !main.hasEverRun() || pod.init.filter(Container::runs).isPresent() || pod.isStranded();
         status.put("phase", finalPhase.isEmpty() ? pending ? "Pending" : "Running" : finalPhase);
         status.put("podIP", "m" + pod.host);
@@ -171,7 +173,8 @@ final class PodObject {
         service.world.log("  " + pod + ": " + describe(status));
     }
 
-    private JsonNode statuses(List<Container> some) { return Service.json(some.stream()
+    private JsonNode statuses(List<Container> some) {
+        return Service.json(some.stream()
                 .map(container -> container.json(!initContainers.isEmpty()))
                 .collect(Collectors.joining(",", "[", "]")));
     }

@@ -8,41 +8,54 @@ final class PodTemplate {
     private PodTemplate() {}
 
     static String template(Service service) {
-        return "{'metadata':{'labels':{%s}},'spec':{%s}}".formatted(labels(service), spec(service.spec, Role.MEMBER, false));
+        return "{'metadata':{'labels':{%s}},'spec':{%s}}"
+                .formatted(labels(service), spec(service.spec, Role.MEMBER, false));
     }
 
     static String pod(Service service, ServicePod pod) {
-  return "{'metadata':{%s},'spec':{'nodeName':'%s',%s},'status':{'phase':'Pending'}}".formatted(
-     metadata(service, pod.role, pod.name, pod.index, pod.revision, "m" + pod.host), pod.node.name, spec(service.spec, pod.role, service.hasFusebox));
- }
+        return "{'metadata':{%s},'spec':{'nodeName':'%s',%s},'status':{'phase':'Pending'}}"
+                .formatted(
+                        metadata(service, pod.role, pod.name, pod.index, pod.revision, "m" + pod.host),
+                        pod.node.name,
+                        spec(service.spec, pod.role, service.hasFusebox));
+    }
 
- static String pending(Service service, String name, int index, int revision, String uid) {
-  return """
+    static String pending(Service service, String name, int index, int revision, String uid) {
+        return """
                 {'metadata':{%s},'spec':{%s},'status':{'phase':'Pending','conditions':[
                   {'type':'PodScheduled','status':'False','reason':'Unschedulable','message':'No node is available.'}]}}
-                """.formatted(metadata(service, Role.MEMBER, name, index, revision, uid), spec(service.spec, Role.MEMBER, service.hasFusebox));
- }
+                """.formatted(
+                        metadata(service, Role.MEMBER, name, index, revision, uid),
+                        spec(service.spec, Role.MEMBER, service.hasFusebox));
+    }
 
- private static String metadata(Service service, Role role, String name, int index, int revision, String uid) {
-  String ownLabels = "";
-  String owner;
-  if (role != Role.MEMBER) {
-    owner = role == Role.BACKUP ? owner("batch/v1", "Job", "backup") : owner("apps/v1", "ReplicaSet", "preview");
-  } else if (service.spec.isStatefulSet()) {
-    ownLabels = ",'statefulset.kubernetes.io/pod-name':'%s','apps.kubernetes.io/pod-index':'%d','controller-revision-hash':'%s'".formatted(name, index, revisionName(revision));
-    owner = owner("apps/v1", "StatefulSet", Service.NAME);
-  } else if (service.spec.kind() == ServiceSpec.Kind.DAEMON_SET) {
-    owner = owner("apps/v1", "DaemonSet", Service.NAME);
-  } else {
-    ownLabels = ",'pod-template-hash':'" + hash(revision) + "'";
-    owner = owner("apps/v1", "ReplicaSet", revisionName(revision));
-  }
-  return "'name':'%s','namespace':'%s','uid':'%s','creationTimestamp':'%s','labels':{%s%s},'ownerReferences':[%s]".formatted(name, Service.NAME, uid, service.timestamp(service.now()), labels(service), ownLabels, owner);
- }
+    private static String metadata(Service service, Role role, String name, int index, int revision, String uid) {
+        String ownLabels = "";
+        String owner;
+        if (role != Role.MEMBER) {
+            owner = role == Role.BACKUP
+                    ? owner("batch/v1", "Job", "backup")
+                    : owner("apps/v1", "ReplicaSet", "preview");
+        } else if (service.spec.isStatefulSet()) {
+            ownLabels =
+                    ",'statefulset.kubernetes.io/pod-name':'%s','apps.kubernetes.io/pod-index':'%d','controller-revision-hash':'%s'"
+                            .formatted(name, index, revisionName(revision));
+            owner = owner("apps/v1", "StatefulSet", Service.NAME);
+        } else if (service.spec.kind() == ServiceSpec.Kind.DAEMON_SET) {
+            owner = owner("apps/v1", "DaemonSet", Service.NAME);
+        } else {
+            ownLabels = ",'pod-template-hash':'" + hash(revision) + "'";
+            owner = owner("apps/v1", "ReplicaSet", revisionName(revision));
+        }
+        return "'name':'%s','namespace':'%s','uid':'%s','creationTimestamp':'%s','labels':{%s%s},'ownerReferences':[%s]"
+                .formatted(
+                        name, Service.NAME, uid, service.timestamp(service.now()), labels(service), ownLabels, owner);
+    }
 
- private static String owner(String version, String kind, String name) {
-  return "{'apiVersion':'%s','kind':'%s','name':'%s','uid':'uid-%3$s','controller':true}".formatted(version, kind, name);
- }
+    private static String owner(String version, String kind, String name) {
+        return "{'apiVersion':'%s','kind':'%s','name':'%s','uid':'uid-%3$s','controller':true}"
+                .formatted(version, kind, name);
+    }
 
     /** Returns the name of a ReplicaSet, or of a StatefulSet's revision. */
     static String revisionName(int revision) {
@@ -65,19 +78,26 @@ final class PodTemplate {
         if (injected) {
             initContainers.add(agent(spec.group().restartRule()));
         }
-        return "'restartPolicy':'%s','terminationGracePeriodSeconds':%d,'initContainers':[%s],'containers':[%s]".formatted(
-   role == Role.BACKUP ? "Never" : "Always", ServicePod.GRACE_SECONDS, String.join(",", initContainers), containers(spec, role));
- }
+        return "'restartPolicy':'%s','terminationGracePeriodSeconds':%d,'initContainers':[%s],'containers':[%s]"
+                .formatted(
+                        role == Role.BACKUP ? "Never" : "Always",
+                        ServicePod.GRACE_SECONDS,
+                        String.join(",", initContainers),
+                        containers(spec, role));
+    }
 
- private static String containers(ServiceSpec spec, Role role) {
-  if (role == Role.BACKUP) { return "{'name':'server'}"; }
-  String server = "{'name':'server','ports':[{'containerPort':%d,'protocol':'TCP'}],%s}".formatted(Server.PORT, probes(spec));
-  return switch (role == Role.MEMBER ? spec.shape().companion() : Shape.Companion.NONE) {
-   case NONE -> server;
-   case BEFORE_SERVER -> "{'name':'companion'}," + server;
-   case AFTER_SERVER -> server + ",{'name':'companion'}";
-  };
- }
+    private static String containers(ServiceSpec spec, Role role) {
+        if (role == Role.BACKUP) {
+            return "{'name':'server'}";
+        }
+        String server = "{'name':'server','ports':[{'containerPort':%d,'protocol':'TCP'}],%s}"
+                .formatted(Server.PORT, probes(spec));
+        return switch (role == Role.MEMBER ? spec.shape().companion() : Shape.Companion.NONE) {
+            case NONE -> server;
+            case BEFORE_SERVER -> "{'name':'companion'}," + server;
+            case AFTER_SERVER -> server + ",{'name':'companion'}";
+        };
+    }
 
     private static String agent(boolean restartRule) {
         String rule = "{'action':'RestartAllContainers','exitCodes':{'operator':'In','values':[88]}}";
@@ -105,7 +125,13 @@ final class PodTemplate {
                                 ServerContainer.STARTUP_PERIOD_SECONDS,
                                 (spec.start().probeSeconds() - ServerContainer.STARTUP_DELAY_SECONDS)
                                         / ServerContainer.STARTUP_PERIOD_SECONDS);
-        String liveness = ",'livenessProbe':{'httpGet':{'port':8080},'periodSeconds':%d,'timeoutSeconds':5,'failureThreshold':%d}".formatted(ServerContainer.LIVENESS_PERIOD_SECONDS, spec.shape().livenessSeconds() / ServerContainer.LIVENESS_PERIOD_SECONDS);
- return readiness + (spec.start().hasProbe() ? startup : "") + (spec.shape().livenessSeconds() > 0 ? liveness : "");
+        String liveness =
+                ",'livenessProbe':{'httpGet':{'port':8080},'periodSeconds':%d,'timeoutSeconds':5,'failureThreshold':%d}"
+                        .formatted(
+                                ServerContainer.LIVENESS_PERIOD_SECONDS,
+                                spec.shape().livenessSeconds() / ServerContainer.LIVENESS_PERIOD_SECONDS);
+        return readiness
+                + (spec.start().hasProbe() ? startup : "")
+                + (spec.shape().livenessSeconds() > 0 ? liveness : "");
     }
 }

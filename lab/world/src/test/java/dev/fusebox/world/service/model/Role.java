@@ -1,6 +1,5 @@
 package dev.fusebox.world.service.model;
 
-
 /** What a pod with the service's labels is for. */
 enum Role {
     MEMBER,

@@ -7,7 +7,7 @@ public final class ServerContainer {
     static final int STARTUP_DELAY_SECONDS = 10;
     static final int STARTUP_PERIOD_SECONDS = 2;
     static final int READINESS_FAILURES = 3;
- static final int LIVENESS_PERIOD_SECONDS = 10;
+    static final int LIVENESS_PERIOD_SECONDS = 10;
 
     /** A server finds damaged data this long after its start. */
     private static final int DAMAGE_SECONDS = 2;
@@ -18,7 +18,7 @@ public final class ServerContainer {
     private Optional<Server> server = Optional.empty();
     private int seconds;
     private int missedProbes;
- private int lifelessSeconds;
+    private int lifelessSeconds;
     private int failedRuns;
     private boolean crashed;
     private double crashedAt = Double.NEGATIVE_INFINITY;
@@ -60,12 +60,18 @@ public final class ServerContainer {
 
     /** Does a second's work of kubelet and server. */
     void sync(boolean damaged) {
-        if (pod.role == Role.PREVIEW) { container.failToPull(); } else if (pod.role == Role.BACKUP) { container.runWithoutProbes(); } else if (server.isPresent()) {
+        if (pod.role == Role.PREVIEW) {
+            container.failToPull();
+        } else if (pod.role == Role.BACKUP) {
+            container.runWithoutProbes();
+        } else if (server.isPresent()) {
             run(server.get(), damaged);
         } else if (container.tryStart()) {
             server = Optional.of(new Server(service));
             container.started = !service.spec.start().hasProbe();
-            seconds = 0; lifelessSeconds = 0; crashed = false;
+            seconds = 0;
+            lifelessSeconds = 0;
+            crashed = false;
         }
     }
 
@@ -80,21 +86,29 @@ public final class ServerContainer {
         }
         failedRuns = running.listens() ? 0 : failedRuns;
         if (!container.started) {
-            probeStartup(running); return; }
- if (pod.isDueEvery(service.spec.readiness().periodSeconds)) { probeReadiness(running); }
- probeLiveness(running);
- }
+            probeStartup(running);
+            return;
+        }
+        if (pod.isDueEvery(service.spec.readiness().periodSeconds)) {
+            probeReadiness(running);
+        }
+        probeLiveness(running);
+    }
 
- /** A slow server passes this probe. A hung one ignores SIGTERM, and is killed after the grace period. */
- private void probeLiveness(Server running) {
-  int limit = service.spec.shape().livenessSeconds();
-  if (limit == 0) { return; }
-  if (lifelessSeconds >= limit) {
-    if (!running.hangs() || ++lifelessSeconds > limit + ServicePod.GRACE_SECONDS) { fail(137); }
-  } else if (pod.isDueEvery(LIVENESS_PERIOD_SECONDS)) {
-    lifelessSeconds = accepts(running) && running.serves() ? 0 : lifelessSeconds + LIVENESS_PERIOD_SECONDS;
-  }
- }
+    /** A slow server passes this probe. A hung one ignores SIGTERM, and is killed after the grace period. */
+    private void probeLiveness(Server running) {
+        int limit = service.spec.shape().livenessSeconds();
+        if (limit == 0) {
+            return;
+        }
+        if (lifelessSeconds >= limit) {
+            if (!running.hangs() || ++lifelessSeconds > limit + ServicePod.GRACE_SECONDS) {
+                fail(137);
+            }
+        } else if (pod.isDueEvery(LIVENESS_PERIOD_SECONDS)) {
+            lifelessSeconds = accepts(running) && running.serves() ? 0 : lifelessSeconds + LIVENESS_PERIOD_SECONDS;
+        }
+    }
 
     private void probeStartup(Server running) {
         if (accepts(running) && seconds >= STARTUP_DELAY_SECONDS && seconds % STARTUP_PERIOD_SECONDS == 0) {

@@ -1,19 +1,18 @@
 package dev.fusebox.world.service.model;
 
-import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.fusebox.operator.kubernetes.ApiServerModel;
 import dev.fusebox.world.cluster.SimNode;
 import dev.fusebox.world.cluster.World;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 
 /** A clustered service in a namespace of its own, with or without Fusebox. Times are seconds. Not thread-safe. */
 public final class Service implements AutoCloseable {
@@ -28,7 +27,7 @@ public final class Service implements AutoCloseable {
     public final ServiceSpec spec;
     public final BudgetController budget;
     public final Network network = new Network(this);
- public final Neighbours neighbours = new Neighbours(this);
+    public final Neighbours neighbours = new Neighbours(this);
 
     /** The Service of all members, and then that of the primary if there is one. */
     public final List<Endpoints> endpoints = new ArrayList<>();
@@ -49,7 +48,7 @@ public final class Service implements AutoCloseable {
     private final Instant origin;
     private final WorkloadObject workload = new WorkloadObject(this);
     private final Runnable controller;
- private final Placement placement = new Placement(this);
+    private final Placement placement = new Placement(this);
     private final List<ServicePod> everyPod = new ArrayList<>();
     private final Set<String> damagedVolumes = new HashSet<>();
     private final Map<SimNode, Double> notReadySince = new HashMap<>();
@@ -66,10 +65,10 @@ public final class Service implements AutoCloseable {
         origin = world.wall().minusNanos(World.nanos(world.now()));
         budget = new BudgetController(this);
         controller = switch (spec.kind()) {
- case ORDERED_STATEFUL_SET, PARALLEL_STATEFUL_SET -> new StatefulSetController(this);
- case DEPLOYMENT -> new DeploymentController(this);
- case DAEMON_SET -> new DaemonSetController(this);
-};
+            case ORDERED_STATEFUL_SET, PARALLEL_STATEFUL_SET -> new StatefulSetController(this);
+            case DEPLOYMENT -> new DeploymentController(this);
+            case DAEMON_SET -> new DaemonSetController(this);
+        };
         endpoints.add(new Endpoints(this, NAME, pod -> true));
         if (spec.setting().hasPrimary()) {
             endpoints.add(new Endpoints(this, NAME + "-primary", pod -> pod.index == 0));
@@ -86,7 +85,12 @@ public final class Service implements AutoCloseable {
             world.api.store(
                     GROUP_PATH,
                     "{'metadata':{'name':'%1$s','namespace':'%1$s','uid':'uid-group','generation':1},'spec':%2$s}"
-                            .formatted(NAME, spec.group().json(spec.setting().detectsQuickly(), spec.shape().actsOnPeersOnly())));
+                            .formatted(
+                                    NAME,
+                                    spec.group()
+                                            .json(
+                                                    spec.setting().detectsQuickly(),
+                                                    spec.shape().actsOnPeersOnly())));
         } else {
             world.operators.close();
         }
@@ -103,9 +107,11 @@ public final class Service implements AutoCloseable {
     }
 
     /** Returns whether a pod of the workload fits no node. */
- public boolean lacksRoom() { return placement.hasPendingPod(); }
+    public boolean lacksRoom() {
+        return placement.hasPendingPod();
+    }
 
- public int quorum() {
+    public int quorum() {
         return wanted / 2 + 1;
     }
 
@@ -168,9 +174,12 @@ public final class Service implements AutoCloseable {
     }
 
     boolean isDamaged(ServicePod pod) {
-        return damagedVolumes.contains(volume(pod)); }
+        return damagedVolumes.contains(volume(pod));
+    }
 
- private String volume(ServicePod pod) { return spec.hasStableMembers() && pod.role == Role.MEMBER ? NAME + pod.index : pod.name; }
+    private String volume(ServicePod pod) {
+        return spec.hasStableMembers() && pod.role == Role.MEMBER ? NAME + pod.index : pod.name;
+    }
 
     /** Returns whether a server that has loaded its data may finish its start. */
     boolean admits(Server joining) {
@@ -184,25 +193,25 @@ public final class Service implements AutoCloseable {
     }
 
     /** Creates a member's pod. The controller must ask again while it fits no node. */
- void createPod(String name, int index, int itsRevision) {
-  placement.place(name, index, itsRevision).ifPresent(node -> {
-   ServicePod pod = new ServicePod(this, Role.MEMBER, name, index, itsRevision, node, nextInitHangs);
-   nextInitHangs = false;
-   pods = Stream.concat(pods.stream(), Stream.of(pod)).toList();
-   create(pod);
-  });
- }
+    void createPod(String name, int index, int itsRevision) {
+        placement.place(name, index, itsRevision).ifPresent(node -> {
+            ServicePod pod = new ServicePod(this, Role.MEMBER, name, index, itsRevision, node, nextInitHangs);
+            nextInitHangs = false;
+            pods = Stream.concat(pods.stream(), Stream.of(pod)).toList();
+            create(pod);
+        });
+    }
 
- void create(ServicePod pod) {
-  everyPod.add(pod);
-  pod.object.create();
-  network.update();
- }
+    void create(ServicePod pod) {
+        everyPod.add(pod);
+        pod.object.create();
+        network.update();
+    }
 
- /** Returns the pods that have a node, and that the group's selector takes in. */
- Stream<ServicePod> selected() {
-  return Stream.concat(pods.stream(), neighbours.pods().stream());
- }
+    /** Returns the pods that have a node, and that the group's selector takes in. */
+    Stream<ServicePod> selected() {
+        return Stream.concat(pods.stream(), neighbours.pods().stream());
+    }
 
     void marked(ServicePod pod, Mark mark) {
         world.log("FUSEBOX marks " + pod + " with " + mark.reason);
@@ -232,7 +241,9 @@ public final class Service implements AutoCloseable {
                         .filter(pod -> !pod.object.path.equals(change.path()))
                         .toList();
             }
-            selected().filter(pod -> pod.object.path.equals(change.path())).forEach(pod -> pod.object.onChange(change.after()));
+            selected()
+                    .filter(pod -> pod.object.path.equals(change.path()))
+                    .forEach(pod -> pod.object.onChange(change.after()));
             world.after(0.01, budget::store);
             world.after(0.02, () -> endpoints.forEach(Endpoints::store));
         }
@@ -240,7 +251,8 @@ public final class Service implements AutoCloseable {
 
     private void sync() {
         world.nodes.forEach(this::controlNode);
-        selected().forEach(ServicePod::sync); if (changed || lacksRoom()) {
+        selected().forEach(ServicePod::sync);
+        if (changed || lacksRoom()) {
             changed = false;
             placement.run(controller);
             workload.store();

@@ -27,13 +27,15 @@ record ServiceApi(Service service, ApiServerModel model) implements ApiRequests 
             return list(path);
         }
         boolean evicts = path.endsWith("/eviction");
-        Optional<ServicePod> target = service.selected().filter(pod -> !pod.isDeleted() && path.equals(pod.object.path + (evicts ? "/eviction" : "")))
+        Optional<ServicePod> target = service.selected()
+                .filter(pod -> !pod.isDeleted() && path.equals(pod.object.path + (evicts ? "/eviction" : "")))
                 .findFirst();
         if (evicts && target.filter(pod -> !service.budget.allowsEviction(pod)).isPresent()) {
             return new Reply(429, Service.json("{'details':{'causes':[{'reason':'DisruptionBudget'}]}}"));
         }
         Reply reply = model.send(method, pathAndQuery, type, body);
-        target.filter(pod -> pod.isDeleted() && pod.role == Role.MEMBER).ifPresent(pod -> service.repaired(pod, evicts ? "evicts" : "deletes"));
+        target.filter(pod -> pod.isDeleted() && pod.role == Role.MEMBER)
+                .ifPresent(pod -> service.repaired(pod, evicts ? "evicts" : "deletes"));
         return reply;
     }
 

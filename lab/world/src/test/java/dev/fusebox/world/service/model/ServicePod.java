@@ -20,19 +20,19 @@ public final class ServicePod {
     public final SimNode node;
     public final ServerContainer main;
     final Role role;
-final int host;
+    final int host;
     final int revision;
     final Optional<Container> init;
     final Optional<Sidecar> sidecar;
- final Optional<Container> companion;
+    final Optional<Container> companion;
     final PodObject object;
     boolean restarting;
 
     private final Service service;
     private final boolean initHangs;
     private boolean initDone;
- private boolean initHasCompleted;
- private boolean initHasFailed;
+    private boolean initHasCompleted;
+    private boolean initHasFailed;
     private double resumesAt;
     private int terminatingSeconds;
     private boolean agentSignalled;
@@ -42,7 +42,8 @@ final int host;
 
     ServicePod(Service service, Role role, String name, int index, int revision, SimNode node, boolean initHangs) {
         this.service = service;
-        this.role = role; this.name = name;
+        this.role = role;
+        this.name = name;
         this.index = index;
         this.revision = revision;
         this.node = node;
@@ -53,7 +54,8 @@ final int host;
                 : Optional.empty();
         sidecar = service.hasFusebox ? Optional.of(new Sidecar(service, this)) : Optional.empty();
         main = new ServerContainer(service, this);
- companion = Optional.of(new Container(service, "companion")).filter(_ -> role == Role.MEMBER && service.spec.shape().companion() != Shape.Companion.NONE);
+        companion = Optional.of(new Container(service, "companion"))
+                .filter(_ -> role == Role.MEMBER && service.spec.shape().companion() != Shape.Companion.NONE);
         resumesAt = service.now() + SETUP_SECONDS;
         object = new PodObject(service, this);
     }
@@ -107,9 +109,11 @@ final int host;
     }
 
     /** Returns whether the init container has failed at a second run, so that the server never starts again. */
- public boolean isStranded() { return initHasFailed; }
+    public boolean isStranded() {
+        return initHasFailed;
+    }
 
- /** Returns for how long the init container has run; negative if it does not run. */
+    /** Returns for how long the init container has run; negative if it does not run. */
     public double initSeconds() {
         return init.filter(Container::runs).map(Container::runSeconds).orElse(-1.0);
     }
@@ -150,7 +154,8 @@ final int host;
     void powerOff() {
         init.ifPresent(container -> container.end(255, "Unknown"));
         sidecar.ifPresent(its -> its.end(255, "Unknown", false));
-        main.end(255, "Unknown"); companion.ifPresent(container -> container.end(255, "Unknown"));
+        main.end(255, "Unknown");
+        companion.ifPresent(container -> container.end(255, "Unknown"));
         initDone = false;
         assigned = false;
     }
@@ -158,7 +163,8 @@ final int host;
     void restartInPlace() {
         init.ifPresent(Container::remove);
         sidecar.ifPresent(Sidecar::remove);
-        main.remove(); companion.ifPresent(Container::remove);
+        main.remove();
+        companion.ifPresent(Container::remove);
         initDone = false;
         restarting = true;
         resumesAt = service.now() + SETUP_SECONDS;
@@ -189,7 +195,8 @@ final int host;
         if (restarting) {
             restarting = false;
             sidecar.ifPresent(its -> its.container.awaitTurn());
-            main.container.awaitTurn(); companion.ifPresent(Container::awaitTurn);
+            main.container.awaitTurn();
+            companion.ifPresent(Container::awaitTurn);
         }
         if (!initDone) {
             initDone = init.map(this::initialize).orElse(true);
@@ -198,7 +205,8 @@ final int host;
             sidecar.ifPresent(Sidecar::sync);
             if (main.container.runs()
                     || sidecar.map(its -> its.container.started).orElse(true)) {
-                main.sync(isDamaged()); companion.ifPresent(Container::runWithoutProbes);
+                main.sync(isDamaged());
+                companion.ifPresent(Container::runWithoutProbes);
             }
         }
     }
@@ -207,9 +215,14 @@ final int host;
     private boolean initialize(Container container) {
         if (!container.runs()) {
             container.started = container.tryStart();
-        } else if (initHasCompleted && service.spec.shape().initRunsOnce()) { container.end(1, "Error"); initHasFailed = true; } else if (!initHangs && container.runSeconds() >= service.initSeconds()) {
+        } else if (initHasCompleted && service.spec.shape().initRunsOnce()) {
+            container.end(1, "Error");
+            initHasFailed = true;
+        } else if (!initHangs && container.runSeconds() >= service.initSeconds()) {
             container.end(0, "Completed");
-            container.ready = true; initHasCompleted = true; return true;
+            container.ready = true;
+            initHasCompleted = true;
+            return true;
         }
         return false;
     }
@@ -219,7 +232,8 @@ final int host;
         boolean hangs = main.server().filter(Server::hangs).isPresent();
         if (terminatingSeconds++ == 0) {
             sidecar.ifPresent(Sidecar::runPrestop);
-            init.ifPresent(container -> container.end(143, "Error")); companion.ifPresent(container -> container.end(0, "Completed"));
+            init.ifPresent(container -> container.end(143, "Error"));
+            companion.ifPresent(container -> container.end(0, "Completed"));
         } else if (main.container.runs()) {
             if (!hangs || terminatingSeconds > GRACE_SECONDS) {
                 main.end(hangs ? 137 : 0, hangs ? "Error" : "Completed");

@@ -5,8 +5,16 @@ import java.util.List;
 
 /** What the owner of a service has written into its manifests, and how its server starts. */
 public record ServiceSpec(
-        Kind kind, int members, Start start, Readiness readiness, Budget budget, Group group, Setting setting, Shape shape) {
-    public ServiceSpec(Kind kind, int members, Start start, Readiness readiness, Budget budget, Group group, Setting setting) {
+        Kind kind,
+        int members,
+        Start start,
+        Readiness readiness,
+        Budget budget,
+        Group group,
+        Setting setting,
+        Shape shape) {
+    public ServiceSpec(
+            Kind kind, int members, Start start, Readiness readiness, Budget budget, Group group, Setting setting) {
         this(kind, members, start, readiness, budget, group, setting, Shape.PLAIN);
     }
 
@@ -29,7 +37,7 @@ public record ServiceSpec(
         ORDERED_STATEFUL_SET,
         PARALLEL_STATEFUL_SET,
         DEPLOYMENT,
- DAEMON_SET
+        DAEMON_SET
     }
 
     /**
@@ -125,7 +133,9 @@ public record ServiceSpec(
                             String.join(",", detection),
                             evicts ? "Evict" : "Restart",
                             cordons ? "Cordon" : "None",
-                            patienceSeconds, actsOnPeersOnly, allowsStorms ? ",'maxUnhealthy':'100%'" : "");
+                            patienceSeconds,
+                            actsOnPeersOnly,
+                            allowsStorms ? ",'maxUnhealthy':'100%'" : "");
         }
     }
 

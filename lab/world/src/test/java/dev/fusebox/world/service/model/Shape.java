@@ -1,6 +1,5 @@
 package dev.fusebox.world.service.model;
 
-
 /**
  * The ways in which real charts and clusters differ from the plainest service.
  *
@@ -11,7 +10,12 @@ package dev.fusebox.world.service.model;
  * @param actsOnPeersOnly whether the group has actOnPeersOnly
  */
 public record Shape(
-        Companion companion, boolean initRunsOnce, int livenessSeconds, boolean hasRoom, boolean mayEvict, boolean actsOnPeersOnly) {
+        Companion companion,
+        boolean initRunsOnce,
+        int livenessSeconds,
+        boolean hasRoom,
+        boolean mayEvict,
+        boolean actsOnPeersOnly) {
     public static final Shape PLAIN = new Shape(Companion.NONE, false, 0, true, true, false);
 
     /** Where the pod lists a second container without probes, such as a reloader or an exporter. */

@@ -160,13 +160,14 @@ final class Sidecar implements AgentPod {
     /** A closed port refuses a check at once. A hung or slow server lets it time out. */
     @Override
     public CheckAttempt checks(SimProcess timers) {
-        return (kind, timeoutMilliseconds, healthy) -> {
+        return (kind, timeoutMilliseconds, ended) -> {
             double timeoutSeconds = timeoutMilliseconds / 1_000.0;
             Optional<Server> listener = pod.main.server().filter(Server::listens);
             boolean passes = listener.filter(server -> server.answersWithin(timeoutSeconds))
                     .isPresent();
             double seconds = passes || listener.isEmpty() ? ANSWER_SECONDS : timeoutSeconds;
-            timers.after(World.nanos(seconds), () -> healthy.accept(passes));
+            CheckAttempt.Result miss = listener.isEmpty() ? CheckAttempt.Result.REFUSED : CheckAttempt.Result.TIMED_OUT;
+            timers.after(World.nanos(seconds), () -> ended.accept(passes ? CheckAttempt.Result.PASSED : miss));
         };
     }
 

@@ -40,8 +40,10 @@ record StatefulSetController(Service service) implements Runnable {
     private void update() {
         for (int ordinal = service.wanted() - 1; ordinal >= 0; ordinal--) {
             Optional<ServicePod> pod = pod(ordinal);
- pod.filter(old -> old.revision != service.revision()).ifPresent(service::delete);
- if (pod.filter(StatefulSetController::isAvailable).isEmpty()) { return; }
+            pod.filter(old -> old.revision != service.revision()).ifPresent(service::delete);
+            if (pod.filter(StatefulSetController::isAvailable).isEmpty()) {
+                return;
+            }
         }
     }
 

@@ -22,9 +22,10 @@ final class WorkloadObject {
 
     /** Stores the object if it has changed. */
     void store() {
- if (service.spec.kind() == ServiceSpec.Kind.DAEMON_SET) {
- // The operator reads no DaemonSet.
- return; }
+        if (service.spec.kind() == ServiceSpec.Kind.DAEMON_SET) {
+            // The operator reads no DaemonSet.
+            return;
+        }
         List<ServicePod> live =
                 service.pods().stream().filter(pod -> !pod.isDeleted()).toList();
         String status = """

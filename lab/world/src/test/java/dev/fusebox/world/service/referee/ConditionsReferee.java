@@ -63,13 +63,16 @@ final class ConditionsReferee {
         List<ServicePod> pods = service.pods().stream()
                 .filter(pod -> symptoms.matters(pod) || !pod.isDeleted() || !pod.isOnLostNode())
                 .toList();
-        return pods.size() == service.wanted() && !service.lacksRoom() && !service.neighbours.areSelected()
+        return pods.size() == service.wanted()
+                && !service.lacksRoom()
+                && !service.neighbours.areSelected()
                 && pods.stream().allMatch(pod -> pod.isWell() && pod.isReadyButForAMark() && symptoms.matters(pod))
                 && pods.stream().noneMatch(ServicePod::hasDisturbedAgent);
     }
 
     private boolean hasTrouble() {
-        return service.lacksRoom() || service.pods().stream()
+        return service.lacksRoom()
+                || service.pods().stream()
                         .filter(pod -> service.spec.hasStableMembers() || !pod.isDeleted())
                         .anyMatch(pod -> symptoms.hadFaultWithin(pod, 1)
                                 || pod.hasDisturbedAgent()

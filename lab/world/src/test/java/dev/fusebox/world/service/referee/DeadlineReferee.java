@@ -95,13 +95,16 @@ final class DeadlineReferee {
         Symptom symptom = symptoms.all().get(pod);
         return symptom == Symptom.FAILED_CHECK
                 || symptom == Symptom.LOST_NODE
-                || (!pod.isDeleted() && (pod.isStranded() || pod.initSeconds() >= 0 || (pod.isDamaged() && group.checks())));
+                || (!pod.isDeleted()
+                        && (pod.isStranded() || pod.initSeconds() >= 0 || (pod.isDamaged() && group.checks())));
     }
 
     private int stallSeconds(ServicePod pod) {
-        if (pod.initSeconds() >= 0 && !pod.isStranded()) { return Waits.INIT_SECONDS + Waits.SLACK_SECONDS;
+        if (pod.initSeconds() >= 0 && !pod.isStranded()) {
+            return Waits.INIT_SECONDS + Waits.SLACK_SECONDS;
         }
-        int crashLoop = pod.isDamaged() || pod.isStranded() ? service.spec.start().initSeconds() + CRASH_LOOP_SECONDS : 0;
+        int crashLoop =
+                pod.isDamaged() || pod.isStranded() ? service.spec.start().initSeconds() + CRASH_LOOP_SECONDS : 0;
         return crashLoop + group.patienceSeconds() + Waits.LONGEST_SECONDS + Waits.PAUSE_SECONDS + Waits.SLACK_SECONDS;
     }
 
@@ -109,7 +112,9 @@ final class DeadlineReferee {
         return symptoms.all().get(pod) == Symptom.FAILED_CHECK
                 && pod.main
                         .server()
-                        .filter(server -> Double.isInfinite(server.impairedUntil())).filter(server -> !server.hangs() || service.spec.shape().livenessSeconds() == 0)
+                        .filter(server -> Double.isInfinite(server.impairedUntil()))
+                        .filter(server ->
+                                !server.hangs() || service.spec.shape().livenessSeconds() == 0)
                         .isPresent();
     }
 
@@ -128,9 +133,11 @@ final class DeadlineReferee {
                 || mustWait()
                 || pod.hasDisturbedAgent()
                 || pod.node.kubeletSilent
-                || rightsForbid() || budgetForbids(pod)
+                || rightsForbid()
+                || budgetForbids(pod)
                 || quorumForbids(pod, others)
-                || endpointForbids(pod, clocks)) {
+                || (pod.serves() && clocks.seconds <= Waits.LONGEST_SECONDS)
+                || endpointForbids(pod)) {
             waitFor(clocks, 0);
         }
         int waitSeconds = Math.max(clocks.mayRepairAfterSeconds, group.patienceSeconds());
@@ -171,7 +178,11 @@ final class DeadlineReferee {
                 .anyMatch(other -> symptoms.hadFaultWithin(other, CRASH_SECONDS)
                         || (other.serves() && other.agentSeconds() < CRASH_SECONDS));
         return (anotherFails && !group.allowsStorms() && !outlasted)
-                || (evicts() && service.world.nodes.stream().filter(node -> !node.reachesApi()).count() > 1)
+                || (evicts()
+                        && service.world.nodes.stream()
+                                        .filter(node -> !node.reachesApi())
+                                        .count()
+                                > 1)
                 || agents < 0.6 * service.pods().size();
     }
 
@@ -181,17 +192,24 @@ final class DeadlineReferee {
                 || situation.hasSpentActions();
     }
 
-    private boolean evicts() { return group.evicts() || !group.restartRule(); }
+    private boolean evicts() {
+        return group.evicts() || !group.restartRule();
+    }
 
- /** A restart in place may strand a pod with an init container, so it needs the right to evict too. */
- private boolean rightsForbid() { return !service.spec.shape().mayEvict() && (evicts() || service.spec.start().initSeconds() > 0); }
+    /** A restart in place may strand a pod with an init container, so it needs the right to evict too. */
+    private boolean rightsForbid() {
+        return !service.spec.shape().mayEvict()
+                && (evicts() || service.spec.start().initSeconds() > 0);
+    }
 
- private boolean budgetForbids(ServicePod pod) { return service.budget.needs(pod) || (evicts() && !service.budget.allowsEviction(pod)); }
+    private boolean budgetForbids(ServicePod pod) {
+        return service.budget.needs(pod) || (evicts() && !service.budget.allowsEviction(pod));
+    }
 
-    private boolean endpointForbids(ServicePod pod, Clocks clocks) {
+    private boolean endpointForbids(ServicePod pod) {
         return pod.serves()
                 && service.endpoints.stream().anyMatch(endpoints -> endpoints.restsOn(pod))
-                && (pod.isReadyButForAMark() || clocks.seconds <= Waits.LONGEST_SECONDS);
+                && pod.isReadyButForAMark();
     }
 
     private boolean quorumForbids(ServicePod pod, List<ServicePod> others) {

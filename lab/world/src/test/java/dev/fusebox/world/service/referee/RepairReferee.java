@@ -1,14 +1,14 @@
 package dev.fusebox.world.service.referee;
 
 import dev.fusebox.world.cluster.SimNode;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.HashSet;
-import java.util.Set;
 import dev.fusebox.world.service.model.Server;
 import dev.fusebox.world.service.model.Service;
 import dev.fusebox.world.service.model.ServicePod;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.BiConsumer;
 
 /** Judges each repair of a pod by what it stops, at the moment at which it is made. */
@@ -17,22 +17,31 @@ final class RepairReferee {
     private static final int CRASH_LOOP_RUNS = 3;
 
     /** A pod whose agent has started this long ago should have joined its group. */
- private static final int JOIN_SECONDS = 240;
+    private static final int JOIN_SECONDS = 240;
 
- private final Service service;
+    private final Service service;
     private final Symptoms symptoms;
-    private final Situation situation; private final StoredConditions conditions; private final BiConsumer<Rule, String> violation;
- private final Set<ServicePod> everReached = new HashSet<>();
+    private final Situation situation;
+    private final StoredConditions conditions;
+    private final BiConsumer<Rule, String> violation;
+    private final Set<ServicePod> everReached = new HashSet<>();
 
- /** The nodes from which Fusebox has evicted a pod that clients could not reach. */
- private final Set<SimNode> leftNodes = new HashSet<>();
+    /** The nodes from which Fusebox has evicted a pod that clients could not reach. */
+    private final Set<SimNode> leftNodes = new HashSet<>();
 
- /** For each pod that has come to such a node and is not reached either, how long its init container has been done. */
- private final Map<ServicePod, Integer> unhelpedSeconds = new HashMap<>();
+    /** For each pod that has come to such a node and is not reached either, how long its init container has been done. */
+    private final Map<ServicePod, Integer> unhelpedSeconds = new HashMap<>();
 
     private int quorumsAfterLongestDelay;
 
-    RepairReferee(Service service, Symptoms symptoms, Situation situation, StoredConditions conditions, BiConsumer<Rule, String> violation) { this.situation = situation; this.conditions = conditions;
+    RepairReferee(
+            Service service,
+            Symptoms symptoms,
+            Situation situation,
+            StoredConditions conditions,
+            BiConsumer<Rule, String> violation) {
+        this.situation = situation;
+        this.conditions = conditions;
         this.service = service;
         this.symptoms = symptoms;
         this.violation = violation;
@@ -44,25 +53,32 @@ final class RepairReferee {
     }
 
     /** Is called once per second. */
- void sample() {
-  for (ServicePod pod : service.pods()) {
-   if (pod.isReachable()) { everReached.add(pod); }
-   boolean waits = isUnhelped(pod) && !pod.isDeleted() && pod.initSeconds() < 0 && situation.leadingSeconds() > 0;
-   unhelpedSeconds.put(pod, waits ? unhelpedSeconds.getOrDefault(pod, 0) + 1 : 0);
-   if (unhelpedSeconds.getOrDefault(pod, 0) > JOIN_SECONDS && !conditions.isStalled()) {
-     violation.accept(Rule.NOT_STALLED, "the repair that brought " + pod + " has not helped");
-   }
-  }
- }
+    void sample() {
+        for (ServicePod pod : service.pods()) {
+            if (pod.isReachable()) {
+                everReached.add(pod);
+            }
+            boolean waits =
+                    isUnhelped(pod) && !pod.isDeleted() && pod.initSeconds() < 0 && situation.leadingSeconds() > 0;
+            unhelpedSeconds.put(pod, waits ? unhelpedSeconds.getOrDefault(pod, 0) + 1 : 0);
+            if (unhelpedSeconds.getOrDefault(pod, 0) > JOIN_SECONDS && !conditions.isStalled()) {
+                violation.accept(Rule.NOT_STALLED, "the repair that brought " + pod + " has not helped");
+            }
+        }
+    }
 
- private boolean isUnhelped(ServicePod pod) {
-  return leftNodes.contains(pod.node) && pod.node.reachesApi() && !everReached.contains(pod);
- }
+    private boolean isUnhelped(ServicePod pod) {
+        return leftNodes.contains(pod.node) && pod.node.reachesApi() && !everReached.contains(pod);
+    }
 
- void onRepair(ServicePod pod, String action) {
+    void onRepair(ServicePod pod, String action) {
         String repair = "Fusebox " + action + " " + pod;
- if (isUnhelped(pod)) { violation.accept(Rule.REPEATS_A_REPAIR, repair + " from " + pod.node + " again"); }
- if (!pod.isReachable() && pod.node.reachesApi()) { leftNodes.add(pod.node); }
+        if (isUnhelped(pod)) {
+            violation.accept(Rule.REPEATS_A_REPAIR, repair + " from " + pod.node + " again");
+        }
+        if (!pod.isReachable() && pod.node.reachesApi()) {
+            leftNodes.add(pod.node);
+        }
         List<ServicePod> others = service.pods().stream()
                 .filter(other -> other != pod && !other.isDeleted())
                 .toList();
@@ -73,7 +89,9 @@ final class RepairReferee {
         if (pod.serves()) {
             judgeQuorum(pod, others, repair);
         }
-        if (pod.isDamaged() || pod.isStranded() || symptoms.wasUnwellWithin(pod, Symptoms.CHECK_SECONDS)) {
+        // With actOnPeersOnly, the owner has asked for the eviction of a pod whose agent is cut off.
+        boolean askedFor = service.spec.shape().actsOnPeersOnly() && pod.hasDisturbedAgent();
+        if (askedFor || pod.isDamaged() || pod.isStranded() || symptoms.wasUnwellWithin(pod, Symptoms.CHECK_SECONDS)) {
             return;
         }
         if (pod.serves()) {

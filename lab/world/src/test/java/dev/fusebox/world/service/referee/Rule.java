@@ -2,7 +2,10 @@ package dev.fusebox.world.service.referee;
 
 /** The ways in which Fusebox can fail a service. The module's README defines each. */
 public enum Rule {
-    FAILS_REQUESTS, LOSES_QUORUM_TIME, STAYS_DOWN, REPEATS_A_REPAIR,
+    FAILS_REQUESTS,
+    LOSES_QUORUM_TIME,
+    STAYS_DOWN,
+    REPEATS_A_REPAIR,
     MARKS_A_SERVING_POD,
     TAKES_THE_LAST_ENDPOINT,
     COSTS_QUORUM,

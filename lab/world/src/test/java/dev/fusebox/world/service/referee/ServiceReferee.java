@@ -72,20 +72,22 @@ public final class ServiceReferee {
      *
      * @param quorumSecondsGained how much longer the service has had its quorum
      */
- public void compareEnds(Service twin, int quorumSecondsGained) {
-  if (quorumSecondsGained < -Waits.SLACK_SECONDS) {
-    violation(Rule.LOSES_QUORUM_TIME, "the twin has had its quorum for " + -quorumSecondsGained + " s longer");
-  }
-  if (serving(service) < serving(twin)) {
-    violation(Rule.STAYS_DOWN, serving(service) + " members serve, and " + serving(twin) + " in the twin");
-  }
- }
+    public void compareEnds(Service twin, int quorumSecondsGained) {
+        if (quorumSecondsGained < -Waits.SLACK_SECONDS) {
+            violation(Rule.LOSES_QUORUM_TIME, "the twin has had its quorum for " + -quorumSecondsGained + " s longer");
+        }
+        if (serving(service) < serving(twin)) {
+            violation(Rule.STAYS_DOWN, serving(service) + " members serve, and " + serving(twin) + " in the twin");
+        }
+    }
 
- private static long serving(Service service) {
-  return Math.min(service.wanted(), service.pods().stream().filter(ServicePod::serves).count());
- }
+    private static long serving(Service service) {
+        return Math.min(
+                service.wanted(),
+                service.pods().stream().filter(ServicePod::serves).count());
+    }
 
- /** Returns how often Fusebox has marked a pod, renewals included. */
+    /** Returns how often Fusebox has marked a pod, renewals included. */
     public int marks() {
         return marks.marks();
     }
@@ -113,7 +115,8 @@ public final class ServiceReferee {
     private void sample() {
         symptoms.sample();
         situation.sample();
-        marks.sample(); repairs.sample();
+        marks.sample();
+        repairs.sample();
         deadlines.sample();
         conditions.sample();
     }

@@ -61,7 +61,11 @@ final class Symptoms {
     /** Returns whether the member has had a fault within that time, with or without a symptom. */
     boolean hadFaultWithin(ServicePod pod, int seconds) {
         double since = service.now() - seconds;
-        return pod.isDamaged() || pod.isStranded() || pod.main.isDown() || pod.main.crashedAt() > since || wasUnwellWithin(pod, seconds);
+        return pod.isDamaged()
+                || pod.isStranded()
+                || pod.main.isDown()
+                || pod.main.crashedAt() > since
+                || wasUnwellWithin(pod, seconds);
     }
 
     /** Returns whether the member has hung, been slow, or been out of reach within that time. */

@@ -14,6 +14,7 @@ import dev.fusebox.operator.facts.WrappedCommand;
 import dev.fusebox.operator.health.input.ReportedSupervisors;
 import dev.fusebox.proto.v1.SupervisorOptions;
 import dev.fusebox.proto.v1.SupervisorReport;
+import dev.fusebox.proto.v1.SupervisorReports;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -139,6 +140,7 @@ final class StoryPod {
                                         : SupervisorOptions.newBuilder().setNeedsRank(true))
                         .build())
                 .toList();
-        return new ReportedSupervisors(true, true, reports, false, false, false, Optional.empty());
+        return new ReportedSupervisors(
+                true, true, reports, false, false, false, Optional.empty(), SupervisorReports.Miss.MISS_UNSPECIFIED);
     }
 }
