@@ -1,5 +1,7 @@
 """A hand-written FailureGroup repairs a service of three members, one of which is starting or cannot start."""
 
+import json
+
 import pytest
 from driver.manifests import INJECT, PATIENT, failure_group, manifest, template, true_condition
 
@@ -23,7 +25,7 @@ HEALTH = {"httpGet": {"port": 8080, "path": "/healthz"}}
 class Service:
     """It has a disruption budget of two pods, ten minutes to start, and one repair an hour."""
 
-    def __init__(self, job):
+    def __init__(self, job, install=None, init_script=None, **repairs):
         self.job, self.data = job, job.folder / "data"
         for member in MEMBERS:
             (self.data / member).mkdir(parents=True)
@@ -34,11 +36,16 @@ class Service:
             "startupProbe": {"tcpSocket": {"port": 8080}, "periodSeconds": 1, "failureThreshold": 600},
             "readinessProbe": HEALTH | {"periodSeconds": 1, "timeoutSeconds": 10},
         }
+        if init_script:
+            volumes.append({"name": "settings", "emptyDir": {}})
+            (prepare,) = template(init_script, {})["spec"]["containers"]
+            prepare |= {"name": "prepare", "volumeMounts": [{"name": "settings", "mountPath": "/settings"}]}
+            pod["spec"] |= {"initContainers": [prepare], "volumes": volumes}
         selector = {"matchLabels": {"app": "store"}}
         check = HEALTH | {"timeoutMilliseconds": 1000, "failureThreshold": 10}
-        remediation = {"mode": "Enforce", "patienceSeconds": 3, "minIntervalSeconds": 3600}
+        remediation = {"mode": "Enforce", "patienceSeconds": 3, "minIntervalSeconds": 3600} | repairs
         servers = {"replicas": len(MEMBERS), "podManagementPolicy": "Parallel", "selector": selector, "template": pod}
-        job.apply(
+        (install or job.apply)(
             [
                 failure_group("store", detection=PATIENT | {"application": check}, remediation=remediation),
                 manifest("policy/v1", "PodDisruptionBudget", "store", selector=selector, minAvailable=2),
@@ -87,7 +94,7 @@ def ready(status):
     return next(each for each in status["conditions"] if each["type"] == "Ready")
 
 
-def test_group_is_not_ready_while_a_restarted_member_cannot_start_or_its_replacement_loads(job):
+def test_member_that_cannot_start_after_its_restart_is_evicted_and_is_missed_until_its_replacement_serves(job):
     service, member = Service(job), "store-1"
     uid = job.pod(member)["metadata"]["uid"]
 
@@ -101,17 +108,39 @@ def test_group_is_not_ready_while_a_restarted_member_cannot_start_or_its_replace
     service.file(member, "healthz").unlink()
     job.until("the failure", lambda: job.history[-1].object["status"].get("suspects"))
     failed = len(job.history) - 1
-    # The second start is Fusebox's restart, and the kubelet makes the further ones.
-    job.until("a crash loop", lambda: len(service.said(member, "starts")) >= 3)
+    job.until("a new pod after the crash loop", lambda: service.said(member, "starts")[-1].uid != uid)
+    service.file(member, "loading").touch()
     assert_is_missed()
-    assert service.repairs() == [("Restart", uid)]
-
-    service.replace_by_loading_pod(member)
-    assert_is_missed()
+    assert service.repairs() == [("Evict", uid), ("Restart", uid)]
 
     service.file(member, "damaged").unlink()
     service.file(member, "loading").unlink()
     service.until_whole()
+
+
+def test_pod_whose_init_container_cannot_run_twice_comes_back_and_the_used_up_budget_fails_no_helm_upgrade(job):
+    chart, member = job.folder / "chart", "store-1"
+    (chart / "templates").mkdir(parents=True)
+    (chart / "Chart.yaml").write_text("{apiVersion: v2, name: store, version: 1.0.0}")
+
+    def deploy(manifests, *options):
+        for each in manifests:
+            (chart / "templates" / f"{each['kind']}.yaml").write_text(json.dumps(each))
+        job.cluster.output("helm", "upgrade", "--install", "store", str(chart), "--namespace", job.namespace, *options)
+
+    service = Service(job, deploy, "busybox ln -s /etc/hosts /settings/hosts", maxActions=1)
+    uid = job.pod(member)["metadata"]["uid"]
+
+    service.file(member, "healthz").unlink()
+    job.until("the new pod's server", lambda: service.said(member, "serves")[-1].uid != uid)
+    service.until_whole()
+    assert service.repairs() == [("Evict", uid), ("Restart", uid)]
+    reasons = {each["type"]: each["reason"] for each in job.status()["conditions"]}
+    assert (reasons["RemediationAllowed"], reasons["Stalled"]) == ("BudgetExhausted", "NotStalled")
+
+    fix = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "fix"}}
+    deploy([fix], "--wait", "--timeout=120s", "--rollback-on-failure")
+    assert "fix" in [each["metadata"]["name"] for each in job.items("v1", "configmaps")]
 
 
 def test_running_member_that_fails_its_check_is_restarted_only_after_a_loading_member_serves(job):

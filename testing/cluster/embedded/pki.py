@@ -61,6 +61,9 @@ def make(nodes: list[Node]) -> None:
         DAYS,
         "-subj",
         "/CN=fusebox-cluster",
+        # Python trusts no authority without it.
+        "-addext",
+        "keyUsage=critical,keyCertSign",
     )
     run(*_OPENSSL, "genrsa", "-out", PKI / "service-account.key", 2048)
     run(*_OPENSSL, "rsa", "-in", PKI / "service-account.key", "-pubout", "-out", PKI / "service-account.pub")

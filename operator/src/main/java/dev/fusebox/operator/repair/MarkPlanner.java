@@ -172,9 +172,10 @@ public final class MarkPlanner {
                 state.forgetWitness();
             }
             MarkSituation situation = situation(group, pod, evidence, others, state);
-            boolean givesWay = !situation.fitsCap() && cluster.answersLate(pod);
-            (situation.hasRecovered() || givesWay ? recovered : failing).add(pod.uid());
-            if (!mayMark(group, pod) || !now.leading() || wanted.contains(pod.uid())) {
+            // A slow pod still serves. Its mark would add to the load of the others, and let a rollout delete it.
+            boolean slow = situation.checkFails() && cluster.answersLate(pod);
+            (situation.hasRecovered() || slow ? recovered : failing).add(pod.uid());
+            if (slow || !mayMark(group, pod) || !now.leading() || wanted.contains(pod.uid())) {
                 return;
             }
             Optional<Reason> obstacle = situation.blockedBy();
@@ -228,15 +229,10 @@ public final class MarkPlanner {
             return pod.isReadyByItself() && unreadyAt != null && now.nanos() - unreadyAt < nextReport.toNanos();
         }
 
-        /**
-         * The silent pods of one node count as one, because the node explains them. A slow pod still serves, so it gives
-         * its place to one that does not.
-         */
+        /** The silent pods of one node count as one, because the node explains them. */
         private boolean fitsCap(GroupSpec spec, PodFact pod, boolean checkFails, List<PodFact> members) {
-            boolean slow = cluster.answersLate(pod);
             Set<String> taken = members.stream()
                     .filter(member -> !cluster.stale().contains(member.node()))
-                    .filter(member -> slow ? !member.uid().equals(pod.uid()) : !cluster.answersLate(member))
                     .flatMap(member -> Stream.ofNullable(pods.get(member.uid()))
                             .flatMap(state -> state.claim.stream())
                             .map(cause -> cause == UnreadyMark.Cause.SILENT ? member.node() : member.uid()))

@@ -81,7 +81,7 @@ public enum Reason {
     OTHER_MEMBER_STARTING(
             "the pod may only be slow, and another member is starting or away, so Fusebox waits up to ten minutes"),
     NEEDED_FOR_QUORUM(
-            "the pod is slow but answers, and no majority is healthy without it, so it stays; check its load"),
+            "the pod is slow but answers, and another member is away or no majority is healthy without it, so it stays"),
     ANSWERS_LATE(
             "the pod is slow but answers, and may recover sooner than it would restart, so Fusebox waits ten minutes"),
     NOT_LEADING("another replica of the operator leads now, and decides again"),

@@ -72,7 +72,9 @@ public final class StartRule {
                     now.members().otherAwaySeconds().orElse(OTHER_MEMBER_WAIT_SECONDS) < OTHER_MEMBER_WAIT_SECONDS);
             found.add(
                     Reason.NEEDED_FOR_QUORUM,
-                    now.members().slow() && now.members().holdsQuorum());
+                    now.members().slow()
+                            && (now.members().holdsQuorum()
+                                    || now.members().otherAwaySeconds().isPresent()));
             found.add(
                     Reason.ANSWERS_LATE, now.members().slow() && now.evidence().failedSeconds() < SLOW_WAIT_SECONDS);
         }

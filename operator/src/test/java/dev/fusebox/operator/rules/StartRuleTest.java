@@ -92,6 +92,10 @@ class StartRuleTest {
     void slowMemberGetsTenMinutesToRecover() {
         blocked("AnswersLate", s -> slow(s, 599, false));
         allowed(s -> slow(s, 600, false));
+        blocked(
+                "NeededForQuorum",
+                s -> slow(s, 600, false).members =
+                        new Members(Startup.DONE, OptionalLong.of(600), 600, true, false, true));
         allowed(s -> slow(s, 30, false).faulty());
     }
 

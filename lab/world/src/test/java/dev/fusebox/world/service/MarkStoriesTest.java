@@ -148,12 +148,11 @@ class MarkStoriesTest {
     }
 
     @Test
-    void slowMemberGivesItsMarkToAHungOne() {
+    void slowMemberIsBackInItsServiceOnceItHasAnsweredAndAHungOneLeaves() {
         ServiceSpec spec = service(ServiceSpec.Kind.PARALLEL_STATEFUL_SET, 3, Budget.NONE, false, false);
         try (Scene scene = new Scene(spec, true, slow(0, 0), new ServiceFault(12, Kind.HANG, 1, 0))) {
             scene.playUntil(12);
-            assertThat(scene.marks()).as(scene::timeline).isPositive();
-
+            assertThat(scene.routesTo(0)).as(scene::timeline).isTrue();
             double changedAt = scene.playUntil(() -> scene.routesTo(0) && !scene.routesTo(1), LASTING_SECONDS);
 
             assertThat(changedAt - 12).as(scene::timeline).isLessThanOrEqualTo(6);

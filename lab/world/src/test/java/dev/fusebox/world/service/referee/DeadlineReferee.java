@@ -136,7 +136,7 @@ final class DeadlineReferee {
                 || rightsForbid()
                 || budgetForbids(pod)
                 || quorumForbids(pod, others)
-                || (pod.serves() && clocks.seconds <= Waits.LONGEST_SECONDS)
+                || (pod.serves() && (anotherIsAway || clocks.seconds <= Waits.LONGEST_SECONDS))
                 || endpointForbids(pod)) {
             waitFor(clocks, 0);
         }
