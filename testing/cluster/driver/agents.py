@@ -12,7 +12,7 @@ from typing import Any
 from . import host, waiting
 from .manifests import Json
 from .process import Process
-from .waiting import WAIT_SECONDS, T
+from .waiting import WAIT_SECONDS
 
 GROUP = "trainer"
 CLIENT: Json = {"Fusebox-Client": "test"}
@@ -129,7 +129,7 @@ class LocalAgents(contextlib.ExitStack):
         self.processes |= {name: process} if name else {}
         return process
 
-    def until(self, what: str, condition: Callable[[], T | None], seconds: float = WAIT_SECONDS) -> T:
+    def until[T](self, what: str, condition: Callable[[], T | None], seconds: float = WAIT_SECONDS) -> T:
         def checked() -> T | None:
             for name, process in self.processes.items():
                 if code := process.popen.poll():

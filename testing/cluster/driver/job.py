@@ -13,7 +13,7 @@ from .cluster import Cluster, Fault
 from .host import ROOT, processes_in
 from .logs import PodLogs
 from .manifests import FUSEBOX_API, Json, true_condition, without_fusebox
-from .waiting import WAIT_SECONDS, T
+from .waiting import WAIT_SECONDS
 
 
 class Job(AbstractContextManager[Any]):
@@ -119,15 +119,15 @@ class Job(AbstractContextManager[Any]):
         enough = group.get("status", {}).get("members", {}).get("healthy", 0) >= healthy
         return true_condition(group, condition) if enough else None
 
-    def wait(self, condition: Callable[[], T | None], seconds: float) -> T | None:
+    def wait[T](self, condition: Callable[[], T | None], seconds: float) -> T | None:
         return waiting.wait(lambda: self._poll(condition), seconds)
 
-    def until(
+    def until[T](
         self, what: str, condition: Callable[[], T | None], seconds: float = WAIT_SECONDS, poll_seconds: float = 0.25
     ) -> T:
         return waiting.until(f"{what} in {self.namespace}", lambda: self._poll(condition), seconds, poll_seconds)
 
-    def _poll(self, condition: Callable[[], T | None]) -> T | None:
+    def _poll[T](self, condition: Callable[[], T | None]) -> T | None:
         self.logs.follow()
         return condition()
 
