@@ -66,7 +66,8 @@ class LifelineTest(unittest.TestCase):
         with TestingAgent(refused, answers.held(answers.stream("held\n"))) as agent:
             source = Path(__file__).parent.parent / "src"
             environment = {**os.environ, "FUSEBOX_ENDPOINT": agent.endpoint, "PYTHONPATH": str(source)}
-            command = [sys.executable, "-c", AFTER_AN_ERROR]
+            # Python itself warns of a fork beside any thread, such as the lifeline's.
+            command = [sys.executable, "-Wignore:This process:DeprecationWarning", "-c", AFTER_AN_ERROR]
             done = subprocess.run(command, env=environment, capture_output=True, text=True, check=True)
             self.assertEqual("", done.stderr)
 
