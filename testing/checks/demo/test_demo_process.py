@@ -10,6 +10,7 @@ from pathlib import Path
 
 import pytest
 import web_demo
+from embedded import pidfd
 
 pytestmark = pytest.mark.usefixtures("agent_home")
 
@@ -27,7 +28,7 @@ def processes_of(demo):
 
 def ends(pid):
     try:
-        handle = os.pidfd_open(pid)
+        handle = pidfd.open_process(pid)
     except ProcessLookupError:
         return True
     try:

@@ -13,6 +13,7 @@ from contextlib import ExitStack, suppress
 from dataclasses import dataclass
 from pathlib import Path
 
+from . import pidfd
 from .controllers.catalogue import CONTROLLERS
 from .failure import Failure
 from .layout import LOGS, STATE, Node
@@ -128,7 +129,7 @@ def _handle(process: Running, opened: ExitStack) -> int | None:
     """A pidfd: it is readable once the last thread has ended and every socket is closed, while the command line and the
     state of the first thread say "gone" too early. None: it is gone already."""
     try:
-        handle = os.pidfd_open(process.pid)
+        handle = pidfd.open_process(process.pid)
     except ProcessLookupError:
         return None
     opened.callback(os.close, handle)
@@ -138,7 +139,7 @@ def _handle(process: Running, opened: ExitStack) -> int | None:
 def _signal(left: dict[int, Running], number: signal.Signals) -> None:
     for handle in left:
         with suppress(ProcessLookupError):
-            signal.pidfd_send_signal(handle, number)
+            pidfd.send_signal(handle, number)
 
 
 def _wait_gone(left: dict[int, Running], seconds: float) -> None:
