@@ -1,6 +1,7 @@
 package dev.fusebox.operator.rules;
 
 import dev.fusebox.operator.facts.ConditionStatus;
+import dev.fusebox.operator.facts.ContainerStart.Stage;
 import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.operator.facts.NodeFact;
 import dev.fusebox.operator.facts.NodeMark;
@@ -125,7 +126,9 @@ public record RepairSituation(
 
     /** Returns the restart in place that has not brought the pod back. */
     private Optional<RepairHistory.Entry> failedRestart() {
-        boolean isDown = pod.containers().isStranded() || members.own().crashLoop();
+        // A crash loop may be older than the restart, so it counts only when a container has ended again.
+        boolean crashes = members.own().crashLoop() && pod.containers().start().stage() == Stage.DOWN;
+        boolean isDown = pod.containers().isStranded() || crashes;
         return history.filter(_ -> !onNode
                         && isDown
                         && pod.containers().start().rerun().unreadySinceRestart()
