@@ -247,7 +247,7 @@ func (r *workloadReader) installedSettings(ctx context.Context) (*inject.Setting
 	return inject.ReadSettings(configMap.Object)
 }
 
-// neighbours returns the namespace's profiles, and the groups that may select the workload's pods.
+// neighbours returns the namespace's profiles and autoscalers, and the groups that may select the workload's pods.
 func (r *workloadReader) neighbours(ctx context.Context) []manifest.Object {
 	profiles := cluster.GroupResource.GroupVersion().WithResource("failuregroupprofiles")
 	found, err := r.client.List(ctx, profiles, r.facts.Namespace, "")
@@ -260,8 +260,20 @@ func (r *workloadReader) neighbours(ctx context.Context) []manifest.Object {
 		groups, _ = r.client.List(ctx, cluster.GroupResource, r.facts.Namespace, "")
 	}
 	var objects []manifest.Object
-	for _, each := range slices.Concat(found, groups) {
+	for _, each := range slices.Concat(found, groups, r.autoscalers(ctx)) {
 		objects = append(objects, each.Object)
 	}
 	return objects
+}
+
+// autoscalers reads nothing for a workload without replicas, which no autoscaler can scale.
+func (r *workloadReader) autoscalers(ctx context.Context) []unstructured.Unstructured {
+	if _, scales, _ := unstructured.NestedInt64(r.object.Object, "spec", "replicas"); !scales {
+		return nil
+	}
+	found, err := r.client.List(ctx, cluster.Autoscalers, r.facts.Namespace, "")
+	if err != nil && !apierrors.IsNotFound(err) {
+		r.unknown("The autoscalers of the namespace", refused(err, "list them"))
+	}
+	return found
 }

@@ -9,7 +9,7 @@ from checked_workload import check, until_found, until_protected
 from driver import ROOT, Cluster, Job, until
 from driver.cluster import ONE_OPERATOR
 from driver.host import processes_in, send
-from driver.manifests import FUSEBOX_API, IMAGE, headless_service, manifest
+from driver.manifests import FUSEBOX_API, IMAGE, INJECT, headless_service, manifest, pair_of
 
 pytestmark = pytest.mark.usefixtures("injection")
 SETUPS = ROOT / "testing/checks/plugin/faulty-setups"
@@ -64,6 +64,20 @@ def test_check_finds_an_unknown_profile_and_then_predicts_the_restart_that_follo
     before = programs()
     send(signal.SIGKILL, before[:1])
     job.until("two new programs in the same pods", lambda: len(set(programs()) - set(before)) == 2)
+
+
+def test_check_finds_an_autoscaler_in_the_cluster_whose_target_the_agent_shifts(job):
+    servers = pair_of("Deployment", "store", "sleep 600", INJECT)
+    servers["spec"]["replicas"] = 0
+    servers["spec"]["template"]["spec"]["containers"][0]["resources"] = {"requests": {"cpu": "50m"}}
+    target = {"apiVersion": "apps/v1", "kind": "Deployment", "name": "store"}
+    autoscaler = manifest("autoscaling/v2", "HorizontalPodAutoscaler", "store", scaleTargetRef=target, maxReplicas=4)
+    job.apply([servers, autoscaler])
+
+    report = job.cluster.run("kubectl", "fusebox", "check", "-n", job.namespace, "deployment/store").stdout
+
+    assert "AutoscalerCountsAgent" in report
+    assert "ContainerResource" in report
 
 
 @pytest.mark.long
