@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param ready whether a disruption budget may count the pod: its condition Ready is not False
  * @param lostReadiness whether the pod has been ready in this run of the container, and is not now
  * @param untilReady the time from when the pod began to prepare until it last became ready; empty while it is not ready
- * @param probesReadiness whether a container has a readiness probe, so that being ready shows the end of a start
+ * @param readiness the most that a readiness probe of one of its containers shows
  */
 public record ContainerStart(
         Stage stage,
@@ -24,7 +24,7 @@ public record ContainerStart(
         boolean ready,
         boolean lostReadiness,
         Optional<Duration> untilReady,
-        boolean probesReadiness,
+        Readiness readiness,
         Rerun rerun) {
     /** The kubelet's times have whole seconds, and it takes a moment to see a change. */
     public static final Duration SLACK = Duration.ofSeconds(2);
@@ -45,13 +45,40 @@ public record ContainerStart(
             boolean ready,
             boolean lostReadiness,
             Optional<Duration> untilReady) {
-        this(stage, since, probeSeconds, outlastedProbe, ready, lostReadiness, untilReady, false, Rerun.PLAIN);
+        this(
+                stage,
+                since,
+                probeSeconds,
+                outlastedProbe,
+                ready,
+                lostReadiness,
+                untilReady,
+                Readiness.UNPROBED,
+                Rerun.PLAIN);
     }
 
     /** Returns the start of a pod with the same containers that runs and is ready. */
     ContainerStart finished() {
         return new ContainerStart(
-                Stage.STARTED, Optional.empty(), 0, false, true, false, Optional.empty(), false, rerun.withoutPast());
+                Stage.STARTED,
+                Optional.empty(),
+                0,
+                false,
+                true,
+                false,
+                Optional.empty(),
+                Readiness.UNPROBED,
+                rerun.withoutPast());
+    }
+
+    /** What it shows that a pod is ready, from the least to the most. */
+    public enum Readiness {
+        /** Only that its containers run. */
+        UNPROBED,
+        /** That a port is open, as it also is in a frozen pod. */
+        LISTENS,
+        /** That a request or a command gets its answer. */
+        ANSWERS
     }
 
     /** The stages of a start. */

@@ -165,9 +165,8 @@ final class Candidate {
     /** Returns the decision if it blocks a repair that has been wanted for so long that the group needs a person. */
     Optional<Decision> blockedForLong(long nowNanos) {
         return latest.filter(decision -> decision.blockedBy()
-                        .filter(reason -> reason != Reason.ANSWERS_LATE)
-                        .isPresent()
-                && wanted.hasLasted(RepairStalls.BLOCKED_SECONDS, nowNanos));
+                .filter(reason -> wanted.hasLasted(RepairStalls.secondsUntilStall(reason), nowNanos))
+                .isPresent());
     }
 
     boolean awaitsBudget() {

@@ -21,7 +21,10 @@ import java.util.Optional;
  */
 final class RepairStalls {
     /** When a repair is wanted and still blocked after this time, the group is stalled. */
-    static final long BLOCKED_SECONDS = 600;
+    private static final long BLOCKED_SECONDS = 600;
+
+    /** By this time, the readiness probe of a frozen pod has failed. One that still passes ends no wait by itself. */
+    private static final long SILENT_AGENT_SECONDS = 120;
 
     private RepairStalls() {}
 
@@ -49,6 +52,15 @@ final class RepairStalls {
                         () -> group.planner().blockedForLong(cluster.now()).flatMap(RepairStalls::ofBlocked));
     }
 
+    /** Returns for how long that obstacle may hold back a repair that is wanted, before the group needs a person. */
+    static long secondsUntilStall(Reason obstacle) {
+        return switch (obstacle) {
+            case SERVER_STILL_ANSWERS -> SILENT_AGENT_SECONDS;
+            case ANSWERS_LATE -> Long.MAX_VALUE;
+            default -> BLOCKED_SECONDS;
+        };
+    }
+
     private static Optional<Stall> ofBlocked(Decision decision) {
         Action action = decision.action();
         String object =
@@ -56,8 +68,9 @@ final class RepairStalls {
         return decision.blockedBy()
                 .flatMap(reason -> stall(
                         Kind.REPAIR_BLOCKED,
-                        "The repair of " + object + " has been blocked for ten minutes (" + reason.text() + "): "
-                                + reason.message() + ". Fusebox repairs it as soon as the rules allow that."));
+                        "The repair of " + object + " has been blocked for "
+                                + (reason == Reason.SERVER_STILL_ANSWERS ? "two" : "ten") + " minutes (" + reason.text()
+                                + "): " + reason.message() + ". Fusebox repairs it as soon as the rules allow that."));
     }
 
     /** Returns a stall when a failure has stopped the group, and its spec leaves the restart to a person. */

@@ -1,6 +1,7 @@
 package dev.fusebox.operator.rules;
 
 import dev.fusebox.operator.facts.ConditionStatus;
+import dev.fusebox.operator.facts.ContainerStart;
 import dev.fusebox.operator.facts.NodeFact;
 import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.rules.Evidence.Probes;
@@ -91,5 +92,15 @@ public final class EvidenceRule {
         found.add(Reason.PEERS_ONLY_NEVER_DELETE, now.action().kind() == Action.Kind.DELETE);
         found.add(Reason.PEERS_TOO_FEW, 4 * probes.failing() < 3 * probes.asked());
         found.add(Reason.PEERS_NOT_STABLE, justDetached || 4 * probes.steady() < 3 * probes.asked());
+        found.add(Reason.SERVER_STILL_ANSWERS, servesWithoutItsAgent(now));
+    }
+
+    /** Had the pod lost its network, the operator would have found its ports silent, and marked it. */
+    private static boolean servesWithoutItsAgent(RepairSituation now) {
+        PodFact pod = now.pod();
+        return MarkSituation.isAskedFor(now.spec(), pod)
+                && pod.containers().start().readiness() == ContainerStart.Readiness.ANSWERS
+                && pod.ready() == ConditionStatus.TRUE
+                && pod.mark().isEmpty();
     }
 }

@@ -55,6 +55,8 @@ public enum Reason {
     PEERS_ONLY_NEVER_DELETE("Kubernetes sees no fault in the pod, so it is not deleted; set podAction to Evict"),
     PEERS_TOO_FEW("under three quarters of the probing members confirm the failure, so Fusebox waits"),
     PEERS_NOT_STABLE("only peers confirm the failure, so Fusebox waits until it has lasted 30 s"),
+    SERVER_STILL_ANSWERS(
+            "the pod passes its readiness probe, and only its agent is known to be silent, so it stays; check that agent and the node's pod network"),
     NODE_HAS_LIVE_MEMBERS("a member on the node still answers, so the node is left alone; check its kubelet"),
     OTHER_NODES_NOT_FINE("over a tenth of the nodes are silent, so none is touched; check the cluster's network"),
     NODE_PACING("Fusebox already holds as many running nodes as it may; repair one of them to go on"),

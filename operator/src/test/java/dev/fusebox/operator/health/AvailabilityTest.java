@@ -52,7 +52,7 @@ class AvailabilityTest {
                         ready,
                         !ready,
                         Optional.empty(),
-                        true,
+                        ContainerStart.Readiness.ANSWERS,
                         Rerun.PLAIN));
     }
 

@@ -3,10 +3,12 @@ package dev.fusebox.operator.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.facts.ContainerStart;
+import dev.fusebox.operator.facts.ContainerStart.Readiness;
 import dev.fusebox.operator.facts.ContainerStart.Stage;
 import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.facts.RemediationPolicy.PodAction;
 import dev.fusebox.operator.facts.Rerun;
+import dev.fusebox.operator.facts.UnreadyMark;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -23,8 +25,8 @@ class HelpfulRepairTest {
     private static Scene failed(Stage stage, Rerun rerun) {
         Scene scene = new Scene().failed();
         scene.policy.pod(PodAction.RESTART);
-        ContainerStart start =
-                new ContainerStart(stage, Optional.empty(), 0, false, false, false, Optional.empty(), true, rerun);
+        ContainerStart start = new ContainerStart(
+                stage, Optional.empty(), 0, false, false, false, Optional.empty(), Readiness.ANSWERS, rerun);
         scene.pod
                 .restartsInPlace(true)
                 .containers(new PodFact.Containers(!stage.runs(), OptionalInt.empty(), 0, "", false, false, start));
@@ -115,6 +117,24 @@ class HelpfulRepairTest {
 
         scene.policy.pod(PodAction.EVICT);
         assertThat(decision(scene)).isEqualTo("BreakerOpen");
+    }
+
+    @Test
+    void serverThatAnswersItsReadinessProbeStaysForItsSilentAgentUnlessItsNetworkIsSilentToo() {
+        assertThat(decision(withSilentAgent(Readiness.ANSWERS))).isEqualTo("ServerStillAnswers");
+        assertThat(decision(withSilentAgent(Readiness.LISTENS))).isEqualTo("Evict");
+
+        Scene cutOff = withSilentAgent(Readiness.ANSWERS);
+        cutOff.pod.marked(new UnreadyMark(UnreadyMark.Cause.SILENT, Scene.NOW));
+        assertThat(decision(cutOff)).isEqualTo("Evict");
+    }
+
+    private static Scene withSilentAgent(Readiness readiness) {
+        Scene scene = new Scene().frozen().ownedBy("Deployment");
+        ContainerStart start = new ContainerStart(
+                Stage.STARTED, Optional.empty(), 0, false, true, false, Optional.empty(), readiness, Rerun.PLAIN);
+        scene.pod.containers(new PodFact.Containers(false, OptionalInt.empty(), 0, "", false, false, start));
+        return scene;
     }
 
     @Test

@@ -72,6 +72,21 @@ class RepairStoriesTest {
         }
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"STOP_AGENT", "BLOCK_AGENT"})
+    void serverThatAnswersOutlivesItsSilentAgentAlthoughTheGroupActsOnPeersOnly(Kind fault) {
+        Shape trustsPeers = new Shape(Companion.NONE, false, 0, true, true, true);
+        try (Scene scene = scene(0, trustsPeers, new ServiceFault(5, fault, 1, 200))) {
+            scene.playUntil(190);
+            assertThat(scene.condition("Stalled"))
+                    .as(scene::timeline)
+                    .contains("ServerStillAnswers", "node " + scene.member(1).node);
+
+            assertRecovers(scene, 260);
+            assertThat(scene.repairs()).isZero();
+        }
+    }
+
     @Test
     void cordonedNodeThatIsHealthyAgainIsReleasedAtOnceForAPodThatFitsNowhereElse() {
         Shape full = new Shape(Companion.NONE, false, 0, false, true, false);

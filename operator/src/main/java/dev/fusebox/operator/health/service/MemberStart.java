@@ -301,7 +301,8 @@ final class MemberStart {
 
     /** Returns whether a readiness probe has passed in this run. */
     private boolean hasProvedReady() {
-        return start().probesReadiness() && (pod.ready() == ConditionStatus.TRUE || start().lostReadiness());
+        return start().readiness() != ContainerStart.Readiness.UNPROBED
+                && (pod.ready() == ConditionStatus.TRUE || start().lostReadiness());
     }
 
     private boolean hasBeenReady() {

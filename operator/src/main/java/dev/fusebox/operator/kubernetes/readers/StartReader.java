@@ -1,6 +1,7 @@
 package dev.fusebox.operator.kubernetes.readers;
 
 import dev.fusebox.operator.facts.ContainerStart;
+import dev.fusebox.operator.facts.ContainerStart.Readiness;
 import dev.fusebox.operator.facts.ContainerStart.Stage;
 import dev.fusebox.operator.facts.Rerun;
 import io.fabric8.kubernetes.api.model.Container;
@@ -45,8 +46,16 @@ record StartReader(PodStatus pod, PodSpec spec, Container container) {
                 condition("Ready", "False").isEmpty(),
                 running.filter(this::becameUnreadyAfter).isPresent(),
                 untilReady(),
-                spec.getContainers().stream().anyMatch(any -> any.getReadinessProbe() != null),
+                readiness(),
                 rerun);
+    }
+
+    private Readiness readiness() {
+        return spec.getContainers().stream()
+                .flatMap(any -> Stream.ofNullable(any.getReadinessProbe()))
+                .map(probe -> probe.getTcpSocket() == null ? Readiness.ANSWERS : Readiness.LISTENS)
+                .max(Comparator.naturalOrder())
+                .orElse(Readiness.UNPROBED);
     }
 
     private Optional<Duration> untilReady() {

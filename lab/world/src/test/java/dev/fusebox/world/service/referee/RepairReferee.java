@@ -4,6 +4,7 @@ import dev.fusebox.world.cluster.SimNode;
 import dev.fusebox.world.service.model.Server;
 import dev.fusebox.world.service.model.Service;
 import dev.fusebox.world.service.model.ServicePod;
+import dev.fusebox.world.service.model.ServiceSpec;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -89,8 +90,10 @@ final class RepairReferee {
         if (pod.serves()) {
             judgeQuorum(pod, others, repair);
         }
-        // With actOnPeersOnly, the owner has asked for the eviction of a pod whose agent is cut off.
-        boolean askedFor = service.spec.shape().actsOnPeersOnly() && pod.hasDisturbedAgent();
+        // Under actOnPeersOnly, a probe on the port cannot tell a silent agent from a frozen pod.
+        boolean askedFor = service.spec.shape().actsOnPeersOnly()
+                && pod.hasDisturbedAgent()
+                && service.spec.readiness() == ServiceSpec.Readiness.PORT;
         if (askedFor || pod.isDamaged() || pod.isStranded() || symptoms.wasUnwellWithin(pod, Symptoms.CHECK_SECONDS)) {
             return;
         }
