@@ -4,6 +4,7 @@ package errorrow
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 )
 
@@ -49,7 +50,7 @@ var (
 		`out of memory`, `nccl(UnhandledCuda|InvalidUsage|InvalidArgument)`, `DataLoader worker`,
 	)
 	address        = anyOf(`[0-9a-f]*[.:][0-9a-f.:]+(<\d+>|\]:\d+)`)
-	cudaFailure    = anyOf(`Cuda failure (\d+ )?'[^']*'`)
+	cudaFailure    = anyOf(slices.Concat([]string{`Cuda failure (\d+ )?'[^']*'`}, ncclLacksMemory)...)
 	explainedBelow = anyOf(`(?-i:NCCL|Dist\w*Error|(Xla|Jax)RuntimeError|Horovod)`)
 )
 

@@ -37,10 +37,13 @@ var phrases = []string{
 }
 
 // memoryPhrases count on any line of an excerpt, as they do for the operator's decisions.
-var memoryPhrases = []string{
+var memoryPhrases = append([]string{
 	"CUDA out of memory", "out of memory", "RESOURCE_EXHAUSTED", "STATUS_ALLOC_FAILED", "Cannot allocate memory",
 	"can't allocate memory",
-}
+}, ncclLacksMemory...)
+
+// After a failed allocation, one of ncclLacksMemory takes the place of CUDA's "out of memory" as NCCL's last error.
+var ncclLacksMemory = []string{"Failed to CUDA calloc", "Failed to CUDA malloc", "Failed to CUDA host alloc", "Failed to malloc"}
 
 func lazily(pattern string) func() *regexp.Regexp {
 	return sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(pattern) })

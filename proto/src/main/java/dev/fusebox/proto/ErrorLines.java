@@ -17,12 +17,16 @@ public final class ErrorLines {
     /** The supervisor cuts a long line after a number of bytes, so the end depends on the digits before it. */
     private static final int COMPARED_LENGTH = 256;
 
+    /** After a failed allocation, this warning takes the place of CUDA's "out of memory" as NCCL's last error. */
+    private static final String NCCL_LACKS_MEMORY = "Failed to (?:CUDA (?:calloc|malloc|host alloc)|malloc)";
+
     /**
      * An exception, the message of an abort in C++, or the error of CUDA behind one of NCCL. With "Exception raised
      * from", PyTorch only begins a stack.
      */
-    private static final Pattern ERROR = Pattern.compile(
-            "^(?:\\[\\w+\\]: ?)*+(?:[\\w.]*(?:Error|Exception)\\b(?! raised from)|Cuda failure)|what\\(\\):");
+    private static final Pattern ERROR =
+            Pattern.compile("^(?:\\[\\w+\\]: ?)*+(?:[\\w.]*(?:Error|Exception)\\b(?! raised from)|Cuda failure|"
+                    + NCCL_LACKS_MEMORY + ")|what\\(\\):");
 
     /** NCCL's name for a class of errors, and torchrun's word for any failed worker. */
     private static final Pattern GENERAL_ERROR = Pattern.compile("^(?:\\[\\w+\\]: ?)*+nccl\\w+Error|ChildFailedError");
@@ -43,9 +47,10 @@ public final class ErrorLines {
     private static final Pattern PEER = Pattern.compile(
             "(?:peer|Read error|recv from|send to|[Cc]onnect to) \\[?([0-9a-f.:]{1," + MAX_ADDRESS_LENGTH + "})[\\]<]");
 
-    /** As CUDA, Python, C++, XLA and the kernel say it. */
+    /** As CUDA, NCCL, Python, C++, XLA and the kernel say it. */
     private static final Pattern NO_MEMORY = Pattern.compile(
-            "(?i)out.?of.?memory|OOMKilled|\\b(_Array)?MemoryError|bad_alloc|RESOURCE_EXHAUSTED|STATUS_ALLOC_FAILED|can(no|')t allocate memory");
+            "(?i)out.?of.?memory|OOMKilled|\\b(_Array)?MemoryError|bad_alloc|RESOURCE_EXHAUSTED|STATUS_ALLOC_FAILED|can(no|')t allocate memory|"
+                    + NCCL_LACKS_MEMORY);
 
     /** What differs between two occurrences of one error. The first group is kept, because a step shows progress. */
     private static final Pattern VARYING = Pattern.compile(String.join(
