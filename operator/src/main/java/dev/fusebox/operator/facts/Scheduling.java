@@ -13,16 +13,19 @@ import java.util.Set;
  * @param followsPeers whether it must be placed near other pods of its job, as in one rack or node pool
  * @param claims the names of its PersistentVolumeClaims, which outlive it. That of an ephemeral volume does not
  * @param createdAt empty if it is unknown
- * @param refusedAt when its kubelet refused to admit it, or failed to start a container; empty if neither happened
+ * @param refusedAt when its kubelet refused to admit it, or failed to start a container; empty if neither happened. For a
+ *     container that it cannot create, Kubernetes gives no time, so this is the pod's start
+ * @param refusalMayPass whether the runtime cannot create a container, as also happens for moments on a busy node
  */
 public record Scheduling(
         Set<String> tolerations,
         boolean followsPeers,
         List<String> claims,
         Optional<Instant> createdAt,
-        Optional<Instant> refusedAt) {
+        Optional<Instant> refusedAt,
+        boolean refusalMayPass) {
     public static final Scheduling PLAIN =
-            new Scheduling(Set.of(), false, List.of(), Optional.empty(), Optional.empty());
+            new Scheduling(Set.of(), false, List.of(), Optional.empty(), Optional.empty(), false);
 
     /** Takes a taint as {@code key=value}. */
     boolean tolerates(String taint) {

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Reads what a pod asks of its node, and whether the node has refused it. Pure. */
 final class SchedulingReader {
@@ -22,16 +23,23 @@ final class SchedulingReader {
     private static final Set<String> ONE_DOMAIN =
             Set.of("alpha.jobset.sigs.k8s.io/exclusive-topology", "kueue.x-k8s.io/podset-required-topology");
 
-    /** The reasons with which containerd and CRI-O end a container that they could not start. */
+    /** The reasons with which containerd and Docker end a container that they could not start. */
     private static final Set<String> NOT_STARTED = Set.of("StartError", "ContainerCannotRun");
 
     /**
-     * Only the runtime's message shows that the pod's template is at fault: its memory limit is too low, its command or
-     * working directory is wrong, or its image needs a newer driver. A failed mount is not listed, because a
+     * Only the runtime's message shows that the pod's template is at fault: its memory limit is too low, its command, user
+     * or working directory is wrong, or its image needs a newer driver. A failed mount is not listed, because a
      * node that has lost a file of its driver causes the same message as a wrong subPath.
      */
-    private static final Set<String> OWN_FAULTS =
-            Set.of("OOM", "exec: \"", "chdir to cwd", "unsatisfied condition: cuda");
+    private static final Set<String> OWN_FAULTS = Set.of(
+            "OOM",
+            "exec: \"",
+            "chdir to cwd",
+            "unsatisfied condition: cuda",
+            "executable file",
+            "no command specified",
+            "unable to find user",
+            "no users found");
 
     private SchedulingReader() {}
 
@@ -43,6 +51,11 @@ final class SchedulingReader {
                                 .filter(near -> !near.getRequiredDuringSchedulingIgnoredDuringExecution()
                                         .isEmpty())
                                 .isPresent();
+        Optional<PodStatus> status = Optional.ofNullable(pod.getStatus());
+        Optional<Instant> refused = status.flatMap(SchedulingReader::refusedAt);
+        Optional<Instant> notCreated = status.filter(SchedulingReader::lacksContainer)
+                .map(PodStatus::getStartTime)
+                .flatMap(ContainersReader::instant);
         return new Scheduling(
                 pod.getSpec().getTolerations().stream()
                         .filter(its -> Set.of("", "NoSchedule").contains(requireNonNullElse(its.getEffect(), "")))
@@ -54,7 +67,8 @@ final class SchedulingReader {
                         .flatMap(claim -> Stream.ofNullable(claim.getClaimName()))
                         .toList(),
                 Optional.ofNullable(pod.getMetadata().getCreationTimestamp()).flatMap(ContainersReader::instant),
-                Optional.ofNullable(pod.getStatus()).flatMap(SchedulingReader::refusedAt));
+                refused.or(() -> notCreated),
+                refused.isEmpty() && notCreated.isPresent());
     }
 
     private static String text(Toleration toleration) {
@@ -74,12 +88,29 @@ final class SchedulingReader {
         if (reason.equals("UnexpectedAdmissionError") || (reason.startsWith("OutOf") && reason.contains("/"))) {
             return Optional.ofNullable(status.getStartTime()).flatMap(ContainersReader::instant);
         }
-        return Stream.concat(status.getInitContainerStatuses().stream(), status.getContainerStatuses().stream())
+        return containers(status)
                 .flatMap(container -> lastEnd(container).stream())
                 .filter(end -> NOT_STARTED.contains(requireNonNullElse(end.getReason(), "")))
-                .filter(end -> OWN_FAULTS.stream().noneMatch(requireNonNullElse(end.getMessage(), "")::contains))
+                .filter(end -> mayBeFaultOfNode(end.getMessage()))
                 .flatMap(end -> Optional.ofNullable(end.getFinishedAt()).flatMap(ContainersReader::instant).stream())
                 .findFirst();
+    }
+
+    /** CRI-O runs a GPU's hook at a container's creation, and containerd looks for its devices then. */
+    private static boolean lacksContainer(PodStatus status) {
+        return containers(status)
+                .flatMap(container -> Stream.ofNullable(container.getState()))
+                .flatMap(state -> Stream.ofNullable(state.getWaiting()))
+                .anyMatch(
+                        wait -> "CreateContainerError".equals(wait.getReason()) && mayBeFaultOfNode(wait.getMessage()));
+    }
+
+    private static boolean mayBeFaultOfNode(@Nullable String message) {
+        return OWN_FAULTS.stream().noneMatch(requireNonNullElse(message, "")::contains);
+    }
+
+    private static Stream<ContainerStatus> containers(PodStatus status) {
+        return Stream.concat(status.getInitContainerStatuses().stream(), status.getContainerStatuses().stream());
     }
 
     private static Optional<ContainerStateTerminated> lastEnd(ContainerStatus container) {

@@ -79,6 +79,19 @@ class SchedulingReaderTest {
     }
 
     @Test
+    void containerThatTheRuntimeCannotCreateIsARefusalThatMayPassUnlessItsTemplateIsWrong() {
+        String status =
+                "containerStatuses: [{name: main, state: {waiting: {reason: CreateContainerError, message: '%s'}}}]";
+
+        Scheduling lacksDevice =
+                read("", "", status.replace("%s", "CDI device injection failed: unresolvable CDI devices"));
+        assertThat(lacksDevice.refusedAt()).contains(STARTED);
+        assertThat(lacksDevice.refusalMayPass()).isTrue();
+        assertThat(refusedAt(status.replace("%s", "executable file `python` not found in $PATH")))
+                .isEmpty();
+    }
+
+    @Test
     void failedMountIsARefusal() {
         String message = "error mounting \"/usr/lib/libcuda.so.1\" to rootfs at \"/lib/libcuda.so.1\": not a directory";
 

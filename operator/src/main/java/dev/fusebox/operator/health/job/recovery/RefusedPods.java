@@ -5,7 +5,10 @@ import dev.fusebox.operator.health.model.PodUids;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -14,19 +17,30 @@ import java.util.stream.Stream;
  *
  * @param answered the UIDs of those whose node has been closed since. When a person reopens it, they do not close it
  *     again
+ * @param failingSince by UID, when each pod was first seen with a refusal that may pass
  */
-record RefusedPods(List<PodFact> pods, Set<String> answered) {
-    static final RefusedPods NONE = new RefusedPods(List.of(), Set.of());
+record RefusedPods(List<PodFact> pods, Set<String> answered, Map<String, Instant> failingSince) {
+    static final RefusedPods NONE = new RefusedPods(List.of(), Set.of(), Map.of());
 
     /** A Job keeps its failed pods, so an older refusal says nothing about the node as it is now. */
     private static final long RECENT_SECONDS = 120;
 
+    private static final long PASSING_SECONDS = 60;
+
     RefusedPods follow(Observation seen) {
+        Map<String, Instant> failing = seen.pods().all().stream()
+                .filter(pod -> pod.scheduling().refusalMayPass()
+                        && pod.scheduling().refusedAt().isPresent())
+                .collect(Collectors.toUnmodifiableMap(
+                        PodFact::uid, pod -> failingSince.getOrDefault(pod.uid(), seen.wall())));
         Stream<PodFact> gone = pods.stream()
                 .filter(pod -> !seen.pods().byUid().containsKey(pod.uid()))
                 .map(PodFact::asDeleted);
         List<PodFact> recent = Stream.concat(seen.pods().all().stream().filter(seen.spec()::selects), gone)
                 .filter(pod -> pod.command().supervised())
+                .filter(pod -> Optional.ofNullable(failing.get(pod.uid()))
+                        .filter(since -> seen.wall().isBefore(since.plusSeconds(PASSING_SECONDS)))
+                        .isEmpty())
                 .filter(pod -> pod.scheduling()
                         .refusedAt()
                         .filter(at -> pod.live() || seen.wall().isBefore(at.plusSeconds(RECENT_SECONDS)))
@@ -41,7 +55,8 @@ record RefusedPods(List<PodFact> pods, Set<String> answered) {
                                         .named(pod.node())
                                         .filter(node -> node.isClosedTo(pod))
                                         .isPresent())
-                        .toList()));
+                        .toList()),
+                failing);
     }
 
     /**

@@ -231,6 +231,11 @@ final class Sentences {
             pod.failed = true;
         });
         onPods("cannot start its container", pod -> pod.refusedAt = Optional.of(job.wall()));
+        onPods("cannot create its container", pod -> {
+            pod.refusedAt = Optional.of(job.wall());
+            pod.refusalMayPass = true;
+        });
+        onPods("gets its container", pod -> pod.refusedAt = Optional.empty());
         onPods("tolerates all taints", pod -> pod.tolerations = Set.of(""));
         onPods("completes", pod -> pod.succeeded = true);
         onPods("has a supervisor of 0.6.0", pod -> pod.releasedSupervisor = true);

@@ -42,6 +42,7 @@ final class StoryPod {
     Set<String> tolerations = Set.of();
     Optional<Instant> createdAt = Optional.empty();
     Optional<Instant> refusedAt = Optional.empty();
+    boolean refusalMayPass;
     Optional<Duration> untilReady = Optional.empty();
     int restarts;
     OptionalLong probeSeconds = OptionalLong.empty();
@@ -107,7 +108,8 @@ final class StoryPod {
                 .excluded(excluded)
                 .running(running)
                 .finished(succeeded || failed)
-                .scheduling(new Scheduling(tolerations, workload.followsPeers, List.of(), createdAt, refusedAt))
+                .scheduling(new Scheduling(
+                        tolerations, workload.followsPeers, List.of(), createdAt, refusedAt, refusalMayPass))
                 .ending(deletion.isPresent())
                 .containers(new PodFact.Containers(
                         false, comingBack, restarts, failed ? "Failed" : "", true, unhealthyDevice, start))
