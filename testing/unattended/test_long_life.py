@@ -124,7 +124,7 @@ class TestLongLife:
 
     @pytest.mark.parametrize("place", ["rank-1", "everywhere"])
     def test_bug_ends_the_job_long_before_its_restarts_are_spent_and_leaves_no_node_closed(self, bed, place):
-        workload = Workload("JobSet", FIRST, nodes(5, 6, 7))
+        workload = Workload("JobSet", FIRST, nodes(5, 6, 7), max_seconds_without_progress=60)
         with bed.running("bug", workload) as (job,), faults.defect(bed, job, place) as began:
             job.driver.until("the job to fail", lambda: job.owner_is("Failed"), seconds=900, poll_seconds=1)
             restarts, evictions = jobset_restarts(job.driver), job.evictions()

@@ -27,14 +27,17 @@ class Workload:
     reports_steps: bool = False
     # Whether the container mounts the folder `driver-NODE`, which lasting_faults.lost_driver takes away.
     needs_driver: bool = False
+    # If given, the job names a profile that differs from `unattended` only in this limit.
+    max_seconds_without_progress: int | None = None
 
     def objects(self, folder: Path) -> list[Json]:
         sample = yaml.safe_load_all((ROOT / f"deploy/samples/{self.kind.lower()}.yaml").read_text(encoding="utf-8"))
         objects = [each for each in sample if each["apiVersion"] != "v1"]
         self._resize(one(objects, self.kind)["spec"])
         command = under_torchrun(MOUNTED_SOURCES) if self.torch else ["python3", f"{MOUNTED_SOURCES}/light.py"]
+        profile = "impatient" if self.max_seconds_without_progress else "unattended"
         for template in pod_templates(objects):
-            template["metadata"]["labels"] |= {GROUP: "unattended", RUN: "torchrun"}
+            template["metadata"]["labels"] |= {GROUP: profile, RUN: "torchrun"}
             spec = pod_spec(command, folder, self.torch or Path("/usr"))
             (container,), own = spec["containers"], template["spec"]["containers"][0]
             container |= {key: value for key, value in own.items() if key == "name" or key.startswith("restart")}
@@ -44,7 +47,16 @@ class Workload:
             if self.needs_driver:
                 self._mount_driver(container, folder)
             template["spec"] |= spec | {"terminationGracePeriodSeconds": GRACE_SECONDS, "affinity": self.affinity()}
-        return objects
+        return [self._profile(profile), *objects] if self.max_seconds_without_progress else objects
+
+    def _profile(self, name: str) -> Json:
+        remediation = {"maxSecondsWithoutProgress": self.max_seconds_without_progress}
+        return {
+            "apiVersion": "fusebox.dev/v1alpha1",
+            "kind": "FailureGroupProfile",
+            "metadata": {"name": name},
+            "spec": {"extends": "unattended", "remediation": remediation},
+        }
 
     def _mount_driver(self, container: Json, folder: Path) -> None:
         for name in "driver", *(f"driver-{node}" for node in (*self.nodes, *self.spares)):

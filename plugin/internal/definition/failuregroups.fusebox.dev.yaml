@@ -471,12 +471,12 @@ spec:
                     minimum: 0.0
                     type: "integer"
                   maxSecondsWithoutProgress:
-                    description: "How long a job under fusebox-run that has once run\
-                      \ for ten minutes may keep failing without progress. It restarts\
-                      \ with growing pauses, and is then handed over to its controller.\
-                      \ Other rules, such as a fatal exit code or --restarts, can\
-                      \ change that time. Applies in every mode. 60 to 604800 s; 3300\
-                      \ if absent."
+                    description: "How long a job under fusebox-run may keep failing\
+                      \ without progress before Fusebox gives it up. One that has\
+                      \ once run for ten minutes restarts with growing pauses until\
+                      \ then. Other rules, such as a fatal exit code or --restarts,\
+                      \ can change that time. Applies in every mode. 60 to 604800\
+                      \ s; 3300 if absent."
                     maximum: 604800.0
                     minimum: 60.0
                     type: "integer"

@@ -11,9 +11,6 @@ public enum KnownFault {
      */
     FIRST_RESTART_STAYS_ON_NODE,
 
-    /** A job that has yet to run for ten minutes is given up at its sixth failure, even in a short outage of storage. */
-    NEW_JOB_IS_GIVEN_UP_EARLY,
-
     /** Without an operator, a crash costs four minutes: the old pods wait for two, and so do the new ones. */
     LATE_RESTART_WITHOUT_OPERATOR,
     /** A pod that is cut off exits and spends a retry, and each successor on its node first waits for the operator. */

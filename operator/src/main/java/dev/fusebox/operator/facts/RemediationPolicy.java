@@ -11,7 +11,7 @@ import java.util.Set;
  * @param podAction the action allowed on a pod
  * @param forceDelete whether a pod that terminates on a dead node may be deleted by force; never with podAction NONE or MARK_UNREADY
  * @param replace whether the recovery table replaces lost pods and leaves bad nodes, whatever nodeAction says
- * @param maxSecondsWithoutProgress how long a job that has worked may keep failing without progress, in every mode
+ * @param maxSecondsWithoutProgress how long a job may keep failing without progress, in every mode
  * @param patienceSeconds how long the kubelet gets to recover a pod first
  * @param nodeAction the action allowed on a node
  * @param template the {@code RemediationTemplate} to instantiate, {@code apiVersion/kind/name}; empty unless nodeAction

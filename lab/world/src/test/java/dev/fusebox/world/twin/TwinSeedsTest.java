@@ -23,19 +23,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class TwinSeedsTest {
     /** CI runs one seed for each first fault, and all that are marked here. */
-    private static final Map<Integer, KnownFault> UNDER_UNATTENDED = Map.of(
-            28,
-            KnownFault.LATE_RESTART_WITHOUT_OPERATOR,
-            90858,
-            KnownFault.LATE_RESTART_WITHOUT_OPERATOR,
-            920913,
-            KnownFault.NEW_JOB_IS_GIVEN_UP_EARLY,
-            921071,
-            KnownFault.NEW_JOB_IS_GIVEN_UP_EARLY,
-            921925,
-            KnownFault.NEW_JOB_IS_GIVEN_UP_EARLY,
-            922277,
-            KnownFault.NEW_JOB_IS_GIVEN_UP_EARLY);
+    private static final Map<Integer, KnownFault> UNDER_UNATTENDED =
+            Map.of(28, KnownFault.LATE_RESTART_WITHOUT_OPERATOR, 90858, KnownFault.LATE_RESTART_WITHOUT_OPERATOR);
 
     private static final Map<Integer, KnownFault> UNDER_TRAINING = Map.of(
             6,
@@ -52,9 +41,10 @@ class TwinSeedsTest {
     /**
      * CI runs these too: a dead link in a job that must stay in one pool, a crash on a cordoned node beside a node that
      * the job does not fit, a job without steps whose bug strikes at another time in each run, a flaky GPU
-     * without a spare node, and a silent pause during an outage of the operator.
+     * without a spare node, a silent pause during an outage of the operator, and four outages soon after a job's start.
      */
-    private static final List<Integer> RARE_CASES = List.of(12179, 17230, 49671, 177263, 5278);
+    private static final List<Integer> RARE_CASES =
+            List.of(12179, 17230, 49671, 177263, 5278, 920913, 921071, 921925, 922277);
 
     static Stream<String> profiles() {
         return Stream.of(System.getProperty("fusebox.world.profile", "unattended,training")

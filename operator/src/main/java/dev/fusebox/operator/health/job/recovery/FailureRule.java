@@ -113,10 +113,10 @@ enum FailureRule implements Rule<JobFailure, Remedy> {
     },
 
     /**
-     * When {@link #NO_PROGRESS} would hand the job over for the second time, and the workload declares the exit code
-     * {@link HandOver#GIVEN_UP_CODE} fatal, the commands exit with that code. Otherwise a workload with retries for a
-     * year would spend them all on one bug. A limit of the user's keeps its own exit codes, and so does a program that
-     * may be saving work between its failures.
+     * When {@link #NO_PROGRESS} would hand the job over again, its time is used up, and the workload declares the exit
+     * code {@link HandOver#GIVEN_UP_CODE} fatal, the commands exit with that code. Otherwise a workload with retries
+     * for a year would spend them all on one bug. A limit of the user's keeps its own exit codes, and so does a program
+     * that may be saving work between its failures.
      */
     GIVEN_UP {
         @Override

@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 /**
  * Says for how long Fusebox restarts a job that keeps failing without progress. An outage of storage and a bug look
  * alike, so a job that has worked is restarted with growing pauses until one limit of time has passed. A job that never
- * got going gets only a few tries, because its cause is unlikely to pass.
+ * got going gets only a few tries in its containers. Its controller then restarts it, until the same limit.
  *
  * @param stretch the runs since the job's last progress
  * @param limitSeconds the group's {@code maxSecondsWithoutProgress}
@@ -46,12 +46,13 @@ record Patience(Attempts attempts, Stretch stretch, int limitSeconds) {
     }
 
     /**
-     * Returns whether that was already so at an earlier hand-over or killed container, so that the job has had its try
-     * in new pods.
+     * Returns whether the job's time is used up, and it has had its try in new pods, because Fusebox's patience was
+     * already over at an earlier hand-over or killed container.
      */
     boolean wasOver() {
         List<Attempts.Entry> runs = stretch.runs();
         return isOver()
+                && stretch.seconds() >= limitSeconds
                 && IntStream.range(1, runs.size())
                         .filter(index -> leftJobToController(runs.get(index - 1)))
                         .mapToObj(index -> attempts.before(runs.get(index).attempt()))
@@ -76,7 +77,7 @@ record Patience(Attempts attempts, Stretch stretch, int limitSeconds) {
 
     /** Returns the sentence for a job that is handed over. */
     String why() {
-        return attempts.hasWorked()
+        return attempts.hasWorked() || stretch.seconds() >= limitSeconds
                 ? "The program has kept failing for " + stretch.seconds() / 60 + " minutes without progress."
                 : "The program has failed " + stretch.failures().size() + " times in a row without getting further.";
     }

@@ -7,6 +7,7 @@ import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.rules.Removal.Ground;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * Decides when Fusebox gives up on a job that has run before, and whose commands now wait for an epoch that does not
@@ -96,7 +97,7 @@ enum WaitRule implements Rule<WaitRule.Wait, HandOver> {
     /** New pods for all take about this much longer than one new pod. */
     private static final long LONGEST_DELAY_SECONDS = 60;
 
-    /** When this many hand-overs in a row have brought no run, the next one ends the workload, if that allows it. */
+    /** When this many hand-overs in a row have brought no run, the next ends the workload once its time is used up. */
     private static final int TRIES = 3;
 
     /** A single new pod normally joins within this time, so it gets its chance first. */
@@ -150,15 +151,24 @@ enum WaitRule implements Rule<WaitRule.Wait, HandOver> {
         }
     }
 
+    private static double lengthOfWait(long firstSeconds, int handOvers) {
+        return Math.min(LONGEST_SECONDS, Math.scalb((double) firstSeconds, handOvers));
+    }
+
     Optional<HandOver> after(long firstSeconds, Wait wait) {
-        if (wait.seconds < Math.min(LONGEST_SECONDS, Math.scalb((double) firstSeconds, wait.handOvers))
+        if (wait.seconds < lengthOfWait(firstSeconds, wait.handOvers)
                 || wait.mustWaitForRoom()
                 || (wait.seconds < LONGEST_SECONDS && wait.stepsAsideSoon)) {
             return Optional.empty();
         }
         String why = "No epoch could begin for " + wait.seconds / 60 + " minutes"
                 + wait.blocker().map(clause -> ", because " + clause).orElse("") + ".";
-        boolean isLast = wait.handOvers >= TRIES && WorkloadLimits.canBeGivenUp(wait.seen.livePods());
+        double allWaits = IntStream.rangeClosed(0, wait.handOvers)
+                .mapToDouble(handOvers -> lengthOfWait(firstSeconds, handOvers))
+                .sum();
+        boolean isLast = wait.handOvers >= TRIES
+                && allWaits >= wait.seen.spec().remediation().maxSecondsWithoutProgress()
+                && WorkloadLimits.canBeGivenUp(wait.seen.livePods());
         return Optional.of(new HandOver(this, isLast ? HandOver.Manner.FINAL : HandOver.Manner.WAITERS_EXIT, why));
     }
 }
