@@ -88,6 +88,11 @@ class RepairStoriesTest {
     }
 
     @Test
+    void backupThatBeginsSoonAfterAScaleDownDelaysNoRepair() {
+        assertThat(Outcome.of(Story.draw(930076), _ -> {}).violations()).isEmpty();
+    }
+
+    @Test
     void cordonedNodeThatIsHealthyAgainIsReleasedAtOnceForAPodThatFitsNowhereElse() {
         Shape full = new Shape(Companion.NONE, false, 0, false, true, false);
         try (Scene scene = scene(0, full, new ServiceFault(5, Kind.LOSE_NODE, 1, 400))) {

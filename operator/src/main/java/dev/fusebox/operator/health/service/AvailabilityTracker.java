@@ -149,7 +149,7 @@ public final class AvailabilityTracker {
         Set<String> healthy =
                 well.stream().filter(uid -> !startups.containsKey(uid)).collect(Collectors.toSet());
         Set<String> uids = selected.stream().map(PodFact::uid).collect(Collectors.toSet());
-        served.update(uids, healthy, now.nowNanos());
+        served.update(uids, healthy, wanted, now.nowNanos());
         afterFailure &= healthy.size() < Math.max(expected, selected.size());
         size = afterFailure ? Math.max(expected, selected.size()) : selected.size();
         return new Availability(

@@ -3,6 +3,7 @@ package dev.fusebox.operator.health.service;
 import dev.fusebox.operator.health.model.Since;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -19,8 +20,8 @@ final class ServedMembers {
     private int healthyBefore;
     private int most = Integer.MAX_VALUE;
 
-    /** Takes the UIDs of the selected pods, and of those among them that are healthy. */
-    void update(Collection<String> selected, Set<String> healthy, long nowNanos) {
+    /** Takes the UIDs of the selected pods and of the healthy among them, and how many their owners want. */
+    void update(Collection<String> selected, Set<String> healthy, OptionalInt wanted, long nowNanos) {
         served.addAll(healthy);
         served.retainAll(selected);
         if (whole.hasLasted(SHRUNK_SECONDS, nowNanos)) {
@@ -31,6 +32,8 @@ final class ServedMembers {
         whole.update(isWhole, nowNanos);
         healthyBefore = healthy.size();
         most = most == Integer.MAX_VALUE && isWhole ? healthy.size() : Math.max(most, healthy.size());
+        // After a scale-down, a Job's pod can join and make the wanted number unknown, so that number is kept here.
+        most = isWhole ? Math.min(most, wanted.orElse(most)) : most;
     }
 
     /** Returns the most members that have been healthy at once. It has no limit until the group was seen whole. */

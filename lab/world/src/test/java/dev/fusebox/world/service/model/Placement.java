@@ -35,7 +35,12 @@ final class Placement {
             return node;
         }
         asked.add(slot);
-        if (pendingPaths.putIfAbsent(slot, PodObject.PODS + name) == null) {
+        if (!pendingPaths.containsKey(slot)) {
+            // A StatefulSet gives a pod of a new revision the old name, so it deletes the old pod first.
+            List.copyOf(pendingPaths.keySet()).stream()
+                    .filter(old -> (PodObject.PODS + name).equals(pendingPaths.get(old)))
+                    .forEach(this::withdraw);
+            pendingPaths.put(slot, PodObject.PODS + name);
             service.world.log(name + " fits no node");
             service.world.api.store(
                     PodObject.PODS + name, PodTemplate.pending(service, name, index, revision, "pending" + created++));
