@@ -23,7 +23,7 @@ final class RepairStalls {
     /** When a repair is wanted and still blocked after this time, the group is stalled. */
     private static final long BLOCKED_SECONDS = 600;
 
-    /** By this time, the readiness probe of a frozen pod has failed. One that still passes ends no wait by itself. */
+    /** A frozen pod's readiness probe fails within this time. If it still passes, a person must check the agent. */
     private static final long SILENT_AGENT_SECONDS = 120;
 
     private RepairStalls() {}

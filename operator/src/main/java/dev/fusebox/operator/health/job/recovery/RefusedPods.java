@@ -25,6 +25,7 @@ record RefusedPods(List<PodFact> pods, Set<String> answered, Map<String, Instant
     /** A Job keeps its failed pods, so an older refusal says nothing about the node as it is now. */
     private static final long RECENT_SECONDS = 120;
 
+    /** A busy runtime can fail to create a container for a moment, so that counts only after this time. */
     private static final long PASSING_SECONDS = 60;
 
     RefusedPods follow(Observation seen) {
