@@ -3,6 +3,7 @@ package dev.fusebox.operator.facts;
 import dev.fusebox.proto.v1.ApplicationCheck;
 import dev.fusebox.proto.v1.Detection;
 import dev.fusebox.proto.v1.Fate;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -53,6 +54,9 @@ public record GroupSpec(
 
     /** With this minMembers, a group needs all its pods. A larger one declares that so many are enough. */
     public static final int DEFAULT_MIN_MEMBERS = 2;
+
+    /** The time in which the result of an agent's check reaches the operator's rules. */
+    public static final int CHECK_REPORT_SECONDS = 2;
 
     /** The annotation with which a user resumes a waiting group. */
     public static final String RESUME = "fusebox.dev/resume";
@@ -174,6 +178,15 @@ public record GroupSpec(
             }
         }
         return true;
+    }
+
+    /** Returns the time that an agent needs to find that the application check fails, and to report that. */
+    public Duration checkWindow() {
+        long milliseconds = application
+                .map(check -> ((long) check.getPeriodMilliseconds() + check.getTimeoutMilliseconds())
+                        * check.getFailureThreshold())
+                .orElse(0L);
+        return Duration.ofMillis(milliseconds).plusSeconds(CHECK_REPORT_SECONDS);
     }
 
     public boolean isService() {

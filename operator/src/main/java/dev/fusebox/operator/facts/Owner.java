@@ -32,6 +32,11 @@ public record Owner(String apiVersion, String kind, String name, String uid) {
                 && Set.of("StatefulSet", "Deployment", "DaemonSet").contains(kind);
     }
 
+    /** Returns whether the owner is a DaemonSet, whose new pod comes to the node of the old one. */
+    public boolean isDaemonSet() {
+        return kind.equals("DaemonSet");
+    }
+
     boolean isLeaderWorkerSet() {
         return kind.equals("LeaderWorkerSet") && apiVersion.startsWith("leaderworkerset.x-k8s.io/");
     }

@@ -95,21 +95,29 @@ public final class GroupPlanner {
      * Dates a suspect's failure, from which it has {@code patienceSeconds} to recover by itself. That time begins anew
      * when its container restarts, when its agent begins to report a failure, and when it stops counting as starting.
      * When the agent says nothing, as during its own restart, its last report stands, so that repeating it does not
-     * renew the time. The time of a silent pod also begins anew when its node renews a stale Lease, because the kubelet
-     * of a node that was cut off can be back before the peers reach the pod, and before the pod is ready.
+     * renew the time. The time of a silent pod also begins anew when its node renews a stale Lease or its agent
+     * reconnects, because after a cut these can be back before the peers reach the pod, and before the pod is ready.
      *
      * @param own what the pod's own agent says about the application
      * @param starting whether the pod is protected from repairs, because init containers run or its startup probe has
      *     time
      * @param lease the last known state of its node's Lease
+     * @param attached whether its agent is connected to the operator
      * @param sinceNanos from when peer probes count
      * @param patienceNanos from when the time to recover counts
      */
     private record Failure(
-            int restarts, SelfReport own, boolean starting, Lease lease, long sinceNanos, long patienceNanos) {
+            int restarts,
+            SelfReport own,
+            boolean starting,
+            Lease lease,
+            boolean attached,
+            long sinceNanos,
+            long patienceNanos) {
         Failure followedBy(Failure now) {
             boolean fails = now.own == SelfReport.FAILED && own != SelfReport.FAILED;
-            boolean nodeIsBack = lease.isStale() && now.lease == Lease.FRESH && now.own == SelfReport.NOTHING;
+            boolean isBack = now.own == SelfReport.NOTHING
+                    && ((lease.isStale() && now.lease == Lease.FRESH) || (now.attached && !attached));
             boolean anew = now.restarts > restarts || fails || (starting && !now.starting);
             SelfReport latest = now.own == SelfReport.NOTHING && !anew ? own : now.own;
             Lease known = now.lease == Lease.UNKNOWN ? lease : now.lease;
@@ -118,8 +126,9 @@ public final class GroupPlanner {
                     latest,
                     now.starting,
                     known,
+                    now.attached,
                     anew ? now.sinceNanos : sinceNanos,
-                    anew || nodeIsBack ? now.patienceNanos : patienceNanos);
+                    anew || isBack ? now.patienceNanos : patienceNanos);
         }
     }
 
@@ -168,6 +177,7 @@ public final class GroupPlanner {
                     own,
                     starting,
                     cluster.lease(pod.node()),
+                    cluster.agents().isAttached(pod.uid()),
                     now.nanos(),
                     now.nanos());
             Failure failure = failures.merge(pod.uid(), seen, Failure::followedBy);
@@ -195,7 +205,7 @@ public final class GroupPlanner {
         }
         blockingLimits = limits.against(spec.remediation());
         Situations situations = new Situations(group, limits, history, cluster);
-        Map<String, Members> members = views.update(group.state(), suspects, cluster);
+        Map<String, Members> members = views.update(spec, group.state(), suspects, cluster);
         if (!group.state().remediation().hasOldAgents()) {
             suspects.forEach((pod, evidence) ->
                     situations.addSuspect(pod, evidence, Objects.requireNonNull(members.get(pod.uid()))));

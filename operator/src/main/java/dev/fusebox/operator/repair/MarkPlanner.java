@@ -49,9 +49,6 @@ public final class MarkPlanner {
     /** For this long after a failure, each tick brings a review, because the evidence arrives in that time. */
     private static final int URGENT_SECONDS = 3;
 
-    /** The time in which the result of a check reaches a review. */
-    private static final int REPORT_MILLISECONDS = 2_000;
-
     private static final OperatorMessage QUESTION = OperatorMessage.newBuilder()
             .setAck(OperatorAck.newBuilder().setHardLeases(true).setAsksForSummary(true))
             .build();
@@ -225,7 +222,7 @@ public final class MarkPlanner {
             Duration nextReport = Duration.ofMillis(spec.application()
                             .map(check -> check.getPeriodMilliseconds() + check.getTimeoutMilliseconds())
                             .orElse(0))
-                    .plusMillis(REPORT_MILLISECONDS);
+                    .plusSeconds(GroupSpec.CHECK_REPORT_SECONDS);
             return pod.isReadyByItself() && unreadyAt != null && now.nanos() - unreadyAt < nextReport.toNanos();
         }
 

@@ -1,7 +1,6 @@
 package dev.fusebox.operator.rules;
 
 import dev.fusebox.operator.facts.ConditionStatus;
-import dev.fusebox.operator.facts.ContainerStart;
 import dev.fusebox.operator.facts.NodeFact;
 import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.rules.Evidence.Probes;
@@ -95,11 +94,19 @@ public final class EvidenceRule {
         found.add(Reason.SERVER_STILL_ANSWERS, servesWithoutItsAgent(now));
     }
 
-    /** Had the pod lost its network, the operator would have found its ports silent, and marked it. */
+    /**
+     * Had the pod lost its network, the operator would have found its ports silent, and marked it. A frozen pod also
+     * passes a probe that only connects, so such a probe keeps the pod only for a while.
+     */
     private static boolean servesWithoutItsAgent(RepairSituation now) {
         PodFact pod = now.pod();
+        boolean mayServe = switch (pod.containers().start().readiness()) {
+            case ANSWERS -> true;
+            case LISTENS -> now.evidence().failedSeconds() < StartRule.SERVING_WAIT_SECONDS;
+            case UNPROBED -> false;
+        };
         return MarkSituation.isAskedFor(now.spec(), pod)
-                && pod.containers().start().readiness() == ContainerStart.Readiness.ANSWERS
+                && mayServe
                 && pod.ready() == ConditionStatus.TRUE
                 && pod.mark().isEmpty();
     }

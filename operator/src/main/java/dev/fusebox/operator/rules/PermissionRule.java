@@ -42,7 +42,7 @@ final class PermissionRule {
             boolean freesName = now.policy().forceDelete()
                     || now.policy().nodeAction() == RemediationPolicy.NodeAction.REMEDIATION_TEMPLATE;
             found.add(Reason.NEEDS_FORCE_DELETE, pod.owner().kind().equals("StatefulSet") && !freesName);
-            found.add(Reason.POD_BOUND_TO_NODE, pod.owner().kind().equals("DaemonSet"));
+            found.add(Reason.POD_BOUND_TO_NODE, pod.owner().isDaemonSet());
         }
         found.add(
                 Reason.RESTART_MAY_STRAND,

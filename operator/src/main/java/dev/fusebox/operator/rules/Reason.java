@@ -80,6 +80,8 @@ public enum Reason {
     WITHIN_PATIENCE("the pod may still recover, so Fusebox waits for patienceSeconds"),
     LIVENESS_PROBE_FIRST("the pod's liveness probe may bring it back sooner, so Fusebox waits for that"),
     WITHIN_FENCE_TIME("the pod's program may still run, so its forced deletion waits for the fence time"),
+    WITHIN_START_TIME(
+            "the silent pod may return intact, so Fusebox waits for as long as its startup probe allows, up to ten minutes"),
     OTHER_MEMBER_STARTING(
             "the pod may only be slow, and another member is starting or away, so Fusebox waits up to ten minutes"),
     NEEDED_FOR_QUORUM(

@@ -1,5 +1,6 @@
 package dev.fusebox.operator.rules;
 
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.rules.Evidence.SelfReport;
 import java.util.List;
 
@@ -26,8 +27,8 @@ public final class StartRule {
      */
     private static final int STORM_WAIT_SECONDS = 600;
 
-    /** A member that answers late still serves, which it does not during a restart. So it gets this long to recover. */
-    private static final int SLOW_WAIT_SECONDS = 600;
+    /** A member that may still serve gets this long to recover, because it would not serve during a repair. */
+    static final int SERVING_WAIT_SECONDS = 600;
 
     /** Within this time after Fusebox has restarted a pod's containers, the pod's status shows the restart. */
     private static final int STATUS_SECONDS = 10;
@@ -67,6 +68,7 @@ public final class StartRule {
                 && (now.pod().containers().start().stage().runs()
                         || now.members().slow())) {
             found.add(Reason.TOO_SOON, !now.pod().command().supervised() && followsUnseenRepair(now));
+            found.add(Reason.WITHIN_START_TIME, mayReturnIntact(now));
             found.add(
                     Reason.OTHER_MEMBER_STARTING,
                     now.members().otherAwaySeconds().orElse(OTHER_MEMBER_WAIT_SECONDS) < OTHER_MEMBER_WAIT_SECONDS);
@@ -76,9 +78,24 @@ public final class StartRule {
                             && (now.members().holdsQuorum()
                                     || now.members().otherAwaySeconds().isPresent()));
             found.add(
-                    Reason.ANSWERS_LATE, now.members().slow() && now.evidence().failedSeconds() < SLOW_WAIT_SECONDS);
+                    Reason.ANSWERS_LATE, now.members().slow() && now.evidence().failedSeconds() < SERVING_WAIT_SECONDS);
         }
         return found.all();
+    }
+
+    /**
+     * When a service's pod is silent on a node that works, its server may be intact, and be back sooner than a successor
+     * could start. So it gets the time of such a start. A marked pod gets none if it can move, because its kubelet keeps
+     * putting it back into its Services, where it fails requests.
+     */
+    private static boolean mayReturnIntact(RepairSituation now) {
+        PodFact pod = now.pod();
+        boolean movingHelps = pod.mark().isPresent() && !pod.owner().isDaemonSet();
+        int startSeconds = Math.min(pod.containers().start().probeSeconds(), SERVING_WAIT_SECONDS);
+        return now.spec().isService()
+                && now.evidence().selfReport() == SelfReport.NOTHING
+                && !movingHelps
+                && now.evidence().failedSeconds() < startSeconds;
     }
 
     /**

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fusebox.operator.facts.ContainerStart;
 import dev.fusebox.operator.facts.ContainerStart.Readiness;
 import dev.fusebox.operator.facts.ContainerStart.Stage;
+import dev.fusebox.operator.facts.GroupType;
 import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.facts.RemediationPolicy.PodAction;
 import dev.fusebox.operator.facts.Rerun;
@@ -122,17 +123,74 @@ class HelpfulRepairTest {
     @Test
     void serverThatAnswersItsReadinessProbeStaysForItsSilentAgentUnlessItsNetworkIsSilentToo() {
         assertThat(decision(withSilentAgent(Readiness.ANSWERS))).isEqualTo("ServerStillAnswers");
-        assertThat(decision(withSilentAgent(Readiness.LISTENS))).isEqualTo("Evict");
+        assertThat(decision(withSilentAgent(Readiness.UNPROBED))).isEqualTo("Evict");
 
         Scene cutOff = withSilentAgent(Readiness.ANSWERS);
         cutOff.pod.marked(new UnreadyMark(UnreadyMark.Cause.SILENT, Scene.NOW));
         assertThat(decision(cutOff)).isEqualTo("Evict");
     }
 
+    @Test
+    void probeThatOnlyConnectsKeepsAPodWithASilentAgentForTenMinutes() {
+        assertThat(decisionAfter(599, withSilentAgent(Readiness.LISTENS))).isEqualTo("ServerStillAnswers");
+        assertThat(decisionAfter(600, withSilentAgent(Readiness.LISTENS))).isEqualTo("Evict");
+        assertThat(decisionAfter(600, withSilentAgent(Readiness.ANSWERS))).isEqualTo("ServerStillAnswers");
+    }
+
+    @Test
+    void silentPodOnAWorkingNodeGetsTheTimeOfItsStartupProbeUpToTenMinutes() {
+        assertThat(decisionAfter(119, silent(120))).isEqualTo("WithinStartTime");
+        assertThat(decisionAfter(120, silent(120))).isEqualTo("Evict");
+        assertThat(decisionAfter(599, silent(900))).isEqualTo("WithinStartTime");
+        assertThat(decisionAfter(600, silent(900))).isEqualTo("Evict");
+    }
+
+    @Test
+    void podThatReportsItsFailureOrHasLostItsNodeDoesNotGetThatTime() {
+        Scene reporting = silent(120);
+        reporting.selfReport = Evidence.SelfReport.FAILED;
+        assertThat(decision(reporting)).isEqualTo("Evict");
+
+        Scene lost = silent(120);
+        lost.lease = Lease.EXPIRED;
+        assertThat(decision(lost)).isEqualTo("Evict");
+    }
+
+    @Test
+    void markedPodGetsThatTimeOnlyIfItsSuccessorWouldHaveTheSameNode() {
+        Scene scene = silent(120);
+        scene.pod.marked(new UnreadyMark(UnreadyMark.Cause.SILENT, Scene.NOW));
+
+        assertThat(decision(scene)).isEqualTo("Evict");
+        assertThat(decision(scene.ownedBy("DaemonSet"))).isEqualTo("WithinStartTime");
+    }
+
+    private static String decisionAfter(int failedSeconds, Scene scene) {
+        scene.failedSeconds = failedSeconds;
+        return decision(scene);
+    }
+
     private static Scene withSilentAgent(Readiness readiness) {
+        return silent(readiness, 0);
+    }
+
+    private static Scene silent(int probeSeconds) {
+        return silent(Readiness.UNPROBED, probeSeconds);
+    }
+
+    private static Scene silent(Readiness readiness, int probeSeconds) {
         Scene scene = new Scene().frozen().ownedBy("Deployment");
+        scene.spec.type(GroupType.CLUSTERED_SERVICE);
         ContainerStart start = new ContainerStart(
-                Stage.STARTED, Optional.empty(), 0, false, true, false, Optional.empty(), readiness, Rerun.PLAIN);
+                Stage.STARTED,
+                Optional.empty(),
+                probeSeconds,
+                false,
+                true,
+                false,
+                Optional.empty(),
+                readiness,
+                Rerun.PLAIN);
         scene.pod.containers(new PodFact.Containers(false, OptionalInt.empty(), 0, "", false, false, start));
         return scene;
     }

@@ -88,6 +88,44 @@ class RepairStoriesTest {
     }
 
     @Test
+    void podThatIsCutOffForLessThanItsSuccessorMayTakeToStartReturnsIntact() {
+        try (Scene scene = scene(0, Shape.PLAIN, new ServiceFault(5, Kind.CUT_POD, 1, 120))) {
+            scene.playUntil(100);
+            assertThat(scene.condition("RemediationAllowed")).startsWith("False WithinStartTime");
+
+            assertRecovers(scene, 150);
+            assertThat(scene.repairs()).isZero();
+        }
+    }
+
+    @Test
+    void podWhoseEvictionWasRefusedIsNotRestartedWhenItsAgentReconnects() {
+        ServiceSpec guarded = new ServiceSpec(
+                ServiceSpec.Kind.DEPLOYMENT,
+                3,
+                new Start(0, 10, 0, false),
+                Readiness.STRICT,
+                Budget.NO_DISRUPTION,
+                new Group(false, false, true, false, false, Group.DEFAULT_PATIENCE_SECONDS));
+        for (int seconds = 44; seconds <= 46; seconds++) {
+            try (Scene scene = new Scene(guarded, true, new ServiceFault(5, Kind.CUT_POD, 1, seconds))) {
+                assertRecovers(scene, 80);
+                assertThat(scene.repairs()).as(scene::timeline).isZero();
+            }
+        }
+    }
+
+    @Test
+    void memberThatHasWaitedForItsPeerToStartGetsTheTimeToPassItsCheck() {
+        assertThat(Outcome.of(Story.draw(940364), _ -> {}).violations()).isEmpty();
+    }
+
+    @Test
+    void daemonSetIsNotReadyUntilTheSuccessorOfItsFailedPodServes() {
+        assertThat(Outcome.of(Story.draw(900447), _ -> {}).violations()).isEmpty();
+    }
+
+    @Test
     void backupThatBeginsSoonAfterAScaleDownDelaysNoRepair() {
         assertThat(Outcome.of(Story.draw(930076), _ -> {}).violations()).isEmpty();
     }

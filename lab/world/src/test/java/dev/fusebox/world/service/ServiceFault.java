@@ -7,18 +7,27 @@ import dev.fusebox.world.service.model.ServicePod;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
  * One thing that happens to a service.
  *
  * @param second its time after the service's warm-up
- * @param member chooses among the pods that do not terminate
+ * @param member chooses the pod, or its node
  * @param amount its length in seconds, where 0 is for ever; for {@link Kind#SCALE}, the new number of replicas
  */
 record ServiceFault(int second, Kind kind, int member, int amount) {
     private static final int EVICTION_RETRY_SECONDS = 5;
     private static final int DRAIN_BEFORE_REBOOT_SECONDS = 40;
+
+    private static final Set<Kind> OF_NODES = Set.of(
+            Kind.LOSE_NODE,
+            Kind.DRAIN,
+            Kind.CUT_NODE,
+            Kind.SILENCE_KUBELET,
+            Kind.REBOOT_AS_PLANNED,
+            Kind.LOSE_POD_NETWORK);
 
     enum Kind {
         CRASH,
@@ -113,15 +122,23 @@ record ServiceFault(int second, Kind kind, int member, int amount) {
         }
     }
 
-    /** Chooses by index, so that the fault hits the same member of a service and of its twin. */
+    /**
+     * Chooses by index, so that the fault hits the same member of a service and of its twin. A node's fault also hits
+     * when that member's pod has just left, as it may have on only one side.
+     */
     Optional<ServicePod> target(Service service) {
         List<ServicePod> live = service.pods().stream()
                 .filter(pod -> !pod.isDeleted())
                 .sorted(Comparator.comparingInt(pod -> pod.index))
                 .toList();
         int index = member % Math.max(1, service.wanted());
+        Optional<ServicePod> own =
+                live.stream().filter(pod -> pod.index == index).findFirst();
+        if (OF_NODES.contains(kind)) {
+            return own.or(() -> service.newestPod(index));
+        }
         if (service.spec.hasStableMembers()) {
-            return live.stream().filter(pod -> pod.index == index).findFirst();
+            return own;
         }
         return live.stream()
                 .filter(pod -> pod.index >= index)

@@ -12,8 +12,8 @@ import dev.fusebox.operator.health.input.GroupPods;
 import dev.fusebox.operator.health.input.ReportedSupervisors;
 import dev.fusebox.operator.health.model.Availability;
 import dev.fusebox.operator.health.model.RemediationView.Stall;
+import dev.fusebox.operator.health.model.Since;
 import dev.fusebox.operator.rules.Startup;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,8 +37,8 @@ import java.util.stream.Stream;
  * thread-safe; time is an argument.
  */
 public final class AvailabilityTracker {
-    /** The time that an agent needs to report the result of a check. */
-    private static final Duration CHECK_REPORT_DELAY = Duration.ofSeconds(2);
+    /** When a failed pod has gone, its controller creates the replacement within this time. */
+    private static final int REPLACEMENT_SECONDS = 10;
 
     private final AgentStates agents;
 
@@ -53,6 +53,9 @@ public final class AvailabilityTracker {
     private boolean inheritedFailure;
     /** The epoch of the newest incident that was caused by a pod; 0 for none. */
     private long lastIncident;
+
+    /** For how long the group has had fewer pods than {@link #size}, although no failed pod terminates. */
+    private final Since smaller = new Since();
 
     /** The number of pods that the group should get back to after a failure; otherwise, the number that it has. */
     private int size;
@@ -140,11 +143,14 @@ public final class AvailabilityTracker {
         inheritedFailure &= wanted.isEmpty();
 
         List<PodFact> failedLeft = failedPodsLeft(now.pods(), spec, incidents);
-        // The group should have the wanted replicas. When these are unknown, it should keep its earlier size while a
-        // failed pod terminates. A StatefulSet also wants back each failed pod below its highest live ordinal.
+        // The group should have the wanted replicas. When these are unknown, it should keep its earlier size until
+        // a failed pod's replacement can have come. A StatefulSet also wants back each failed pod below its highest
+        // live ordinal.
+        smaller.update(failedLeft.isEmpty() && selected.size() < size, now.nowNanos());
+        boolean hasShrunk = smaller.hasLasted(REPLACEMENT_SECONDS, now.nowNanos());
         int before = size == 0 ? selected.size() + failedLeft.size() : size;
         int expected = Math.max(
-                wanted.orElse(failedLeft.isEmpty() ? selected.size() : before),
+                wanted.orElse(hasShrunk ? selected.size() : before),
                 selected.size() + RankOrder.gaps(failedLeft, selected).size());
         Set<String> healthy =
                 well.stream().filter(uid -> !startups.containsKey(uid)).collect(Collectors.toSet());
@@ -187,10 +193,6 @@ public final class AvailabilityTracker {
     /** Collects what the pod's agent says about its checks, and how long the agent needs to find that one fails. */
     private MemberStart.Checks checks(String uid, GroupSpec spec, boolean passesElsewhere) {
         ReportedSupervisors reported = agents.supervisors(uid);
-        long windowMilliseconds = spec.application()
-                .map(check -> ((long) check.getPeriodMilliseconds() + check.getTimeoutMilliseconds())
-                        * check.getFailureThreshold())
-                .orElse(0L);
         return new MemberStart.Checks(
                 agents.connection(uid).filter(AgentStates.Connection::attached).map(AgentStates.Connection::sinceNanos),
                 reported.checksPassed(),
@@ -199,7 +201,7 @@ public final class AvailabilityTracker {
                 reported.lastPass(),
                 reported.miss(),
                 passesElsewhere,
-                CHECK_REPORT_DELAY.plusMillis(windowMilliseconds));
+                spec.checkWindow());
     }
 
     /**

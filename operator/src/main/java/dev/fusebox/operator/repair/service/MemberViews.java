@@ -1,5 +1,6 @@
 package dev.fusebox.operator.repair.service;
 
+import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.input.AgentStates.Connection;
@@ -44,6 +45,9 @@ public final class MemberViews {
         /** For how long another member has been away, since this failure began or the group's last repair. */
         long otherAwayNanos;
 
+        /** When another member was last away. */
+        Optional<Long> awayNanos = Optional.empty();
+
         Optional<Long> slowNanos = Optional.empty();
 
         Waits(int restarts, long nowNanos) {
@@ -63,7 +67,8 @@ public final class MemberViews {
     }
 
     /** Advances the timers, and returns the state of the other members for each suspect, by the suspect's UID. */
-    public Map<String, Members> update(GroupState state, Map<PodFact, Evidence> suspects, ClusterView cluster) {
+    public Map<String, Members> update(
+            GroupSpec spec, GroupState state, Map<PodFact, Evidence> suspects, ClusterView cluster) {
         if (suspects.isEmpty() && failures.isEmpty()) {
             return Map.of();
         }
@@ -87,8 +92,13 @@ public final class MemberViews {
             // keep nothing going, so none of the delays applies.
             boolean mayServe = !cluster.isSupervised(pod, state.key());
             int othersPresent = present.size() - (present.contains(pod.uid()) ? 1 : 0);
-            boolean otherAway = mayServe
-                    && (othersPresent + 1 < members || !state.unreplaced().isEmpty());
+            // When the suspect has needed the other member for its own start, it passes its check soon after that
+            // member's return. So the absence counts until the check has had its time.
+            waits.awayNanos = othersPresent + 1 < members || !state.unreplaced().isEmpty()
+                    ? Optional.of(nowNanos)
+                    : waits.awayNanos.filter(
+                            at -> nowNanos - at < spec.checkWindow().toNanos());
+            boolean otherAway = mayServe && waits.awayNanos.isPresent();
             waits.otherAwayNanos += otherAway ? nowNanos - waits.updatedNanos : 0;
             waits.updatedNanos = nowNanos;
             waits.slowNanos = cluster.answersLate(pod)

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
@@ -99,6 +100,13 @@ public final class Service implements AutoCloseable {
     /** Returns the pods that the API server has, oldest first. */
     public List<ServicePod> pods() {
         return pods;
+    }
+
+    /** Returns the newest member's pod with that index, even if it terminates or has gone. */
+    public Optional<ServicePod> newestPod(int index) {
+        return everyPod.reversed().stream()
+                .filter(pod -> pod.role == Role.MEMBER && pod.index == index)
+                .findFirst();
     }
 
     /** Returns the workload's replicas. */

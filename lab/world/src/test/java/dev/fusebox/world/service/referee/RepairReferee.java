@@ -4,7 +4,6 @@ import dev.fusebox.world.cluster.SimNode;
 import dev.fusebox.world.service.model.Server;
 import dev.fusebox.world.service.model.Service;
 import dev.fusebox.world.service.model.ServicePod;
-import dev.fusebox.world.service.model.ServiceSpec;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -90,11 +89,7 @@ final class RepairReferee {
         if (pod.serves()) {
             judgeQuorum(pod, others, repair);
         }
-        // Under actOnPeersOnly, a probe on the port cannot tell a silent agent from a frozen pod.
-        boolean askedFor = service.spec.shape().actsOnPeersOnly()
-                && pod.hasDisturbedAgent()
-                && service.spec.readiness() == ServiceSpec.Readiness.PORT;
-        if (askedFor || pod.isDamaged() || pod.isStranded() || symptoms.wasUnwellWithin(pod, Symptoms.CHECK_SECONDS)) {
+        if (pod.isDamaged() || pod.isStranded() || symptoms.wasUnwellWithin(pod, Symptoms.CHECK_SECONDS)) {
             return;
         }
         if (pod.serves()) {
