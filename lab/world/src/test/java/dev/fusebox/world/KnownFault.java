@@ -19,6 +19,8 @@ public enum KnownFault {
     RESTART_WAITS_FOR_AGENT,
     /** With both labels, a long stall ends a server, and its next start waits for the operator. The twin goes on. */
     SERVER_WAITS_FOR_OPERATOR,
+    /** With both labels, a healthy server loads again after its agents have lost each other for 10 s. */
+    BLOCKED_PORT_RESTARTS_SERVER,
     /** The job stays on a slow node until its repair. */
     SLOW_NODE
 }

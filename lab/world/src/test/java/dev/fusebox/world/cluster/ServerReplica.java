@@ -217,7 +217,7 @@ public final class ServerReplica {
                     .filter(agent -> agent.process.runs())
                     .ifPresent(agent -> agent.sense(
                             connections.stream()
-                                    .filter(connection -> connection.endsIn(pod))
+                                    .filter(connection -> connection.endsIn(pod) && !spec.hidesConnections())
                                     .map(connection -> connection.seenIn(pod))
                                     .toList(),
                             requestAgeIn(pod)));

@@ -7,9 +7,16 @@ package dev.fusebox.world.cluster;
  * @param stepTimeoutSeconds how long the leader waits for its workers before it fails
  * @param probeSeconds the period of the leader's readiness probe
  * @param probesPort whether that probe only opens a connection, which a frozen leader accepts too
+ * @param hidesConnections whether the agents cannot read the server's connections, as behind a service mesh
  */
 public record ServerSpec(
-        Labels labels, int size, int loadSeconds, int stepTimeoutSeconds, int probeSeconds, boolean probesPort) {
+        Labels labels,
+        int size,
+        int loadSeconds,
+        int stepTimeoutSeconds,
+        int probeSeconds,
+        boolean probesPort,
+        boolean hidesConnections) {
     public static final int REPLICAS = 2;
 
     static final int GRACE_SECONDS = 30;
@@ -30,7 +37,8 @@ public record ServerSpec(
     }
 
     public ServerSpec withoutFusebox() {
-        return new ServerSpec(Labels.NONE, size, loadSeconds, stepTimeoutSeconds, probeSeconds, probesPort);
+        return new ServerSpec(
+                Labels.NONE, size, loadSeconds, stepTimeoutSeconds, probeSeconds, probesPort, hidesConnections);
     }
 
     boolean hasAgents() {

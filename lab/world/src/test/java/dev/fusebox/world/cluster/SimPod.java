@@ -79,6 +79,7 @@ public final class SimPod {
 
     private boolean unhealthy;
     private boolean peersBlocked;
+    private boolean agentPortBlocked;
     private boolean frozen;
     private boolean agentStopped;
     private boolean agentContainerRuns;
@@ -213,7 +214,7 @@ public final class SimPod {
     }
 
     boolean isReachable() {
-        return agentRuns() && !peersBlocked && splits.isEmpty() && !node.isCutOff();
+        return agentRuns() && !peersBlocked && !agentPortBlocked && splits.isEmpty() && !node.isCutOff();
     }
 
     /** Returns whether a fault has hit the whole pod or its node, and not just its agent. */
@@ -339,6 +340,14 @@ public final class SimPod {
         updateNetwork();
     }
 
+    /** Cuts the agent off from the other agents, as a NetworkPolicy can. The application's traffic passes. */
+    public void setAgentPortBlocked(boolean now) {
+        if (agentPortBlocked != now) {
+            agentPortBlocked = now;
+            updateNetwork();
+        }
+    }
+
     /** Asks the Eviction API to remove the pod, as a drain or a descheduler does. */
     public void evict() {
         world.api.whenUp(() -> {
@@ -355,7 +364,7 @@ public final class SimPod {
     }
 
     void updateNetwork() {
-        world.hosts.setCutOff(host, peersBlocked || node.dropsAllPackets());
+        world.hosts.setCutOff(host, peersBlocked || agentPortBlocked || node.dropsAllPackets());
     }
 
     /** Ends all containers at once. */

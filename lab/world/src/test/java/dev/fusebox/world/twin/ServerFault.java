@@ -15,6 +15,8 @@ enum ServerFault {
     NODE_WITHOUT_OPERATOR,
     LEADER_LOST,
     OPERATORS_DOWN,
+    AGENT_PORT_BLOCKED,
+    AGENT_STOPPED_OFTEN,
     // The server
     CRASH,
     FROZEN,
@@ -45,6 +47,8 @@ enum ServerFault {
             case NODE_WITHOUT_OPERATOR -> side.blockOperator(pod.node, seconds);
             case LEADER_LOST -> world.operators.leader().ifPresent(leader -> leader.lose(seconds));
             case OPERATORS_DOWN -> world.operators.loseAll(seconds);
+            case AGENT_PORT_BLOCKED -> side.blockAgentPort(pod, seconds);
+            case AGENT_STOPPED_OFTEN -> stopOften(world, pod, seconds);
             case CRASH -> replica.crash(pod);
             case FROZEN -> new PodFrozen().inject(world, pod, seconds);
             case CUT_OFF -> {
@@ -57,6 +61,16 @@ enum ServerFault {
                 pod.node.setUnschedulable(true);
                 pod.node.evictAll();
             }
+        }
+    }
+
+    /** Stops the agent for 2 to 6 s at a time, and lets it run for 1 to 3 s in between. The fault's length picks both. */
+    private static void stopOften(World world, SimPod pod, int seconds) {
+        int stall = 2 + seconds % 5;
+        int pause = 1 + seconds % 3;
+        for (int at = 0; at < seconds; at += stall + pause) {
+            int length = Math.min(stall, seconds - at);
+            world.after(at, () -> new AgentStopped().inject(world, pod, length));
         }
     }
 }

@@ -17,17 +17,28 @@ record ServerPlot(int seed, ServerSpec spec, List<Event> events) {
     enum Reach {
         ONE_POD,
         EACH_REPLICA,
-        ALL_PODS
+        ALL_PODS,
+        ONE_REPLICA
     }
 
     /** A fault at the pod with that index, 0 for the leader, at a time after the beginning. */
     record Event(ServerFault fault, Reach reach, int replica, int index, int at, int seconds) {
+        boolean hits(int podsReplica, int podsIndex) {
+            return switch (reach) {
+                case ONE_POD -> podsReplica == replica && podsIndex == index;
+                case EACH_REPLICA -> podsIndex == index;
+                case ALL_PODS -> true;
+                case ONE_REPLICA -> podsReplica == replica;
+            };
+        }
+
         @Override
         public String toString() {
             String where = switch (reach) {
                 case ONE_POD -> " at " + replica + "/" + index;
                 case EACH_REPLICA -> " at each " + index;
                 case ALL_PODS -> " at all";
+                case ONE_REPLICA -> " at all of " + replica;
             };
             return fault + (fault.hitsOperator() ? "" : where) + " from " + at
                     + (fault.lasts() ? " for " + seconds : "");
@@ -43,7 +54,8 @@ record ServerPlot(int seed, ServerSpec spec, List<Event> events) {
                 pick(random, List.of(20, 20, 60, 300)),
                 pick(random, List.of(60, 300)),
                 pick(random, List.of(2, 5)),
-                random.nextBoolean());
+                random.nextBoolean(),
+                seed % 5 == 4);
         List<ServerFault> own =
                 Stream.of(ServerFault.values()).filter(ServerFault::isOfFusebox).toList();
         List<Event> events = new ArrayList<>();
@@ -69,7 +81,7 @@ record ServerPlot(int seed, ServerSpec spec, List<Event> events) {
                         ? List.of(LONGEST_STALL_OF_ALL_SECONDS, 90)
                         : List.of(LONGEST_STALL_OF_ALL_SECONDS);
             case NODE_WITHOUT_OPERATOR, OPERATORS_DOWN -> List.of(60, 300, 900);
-            case FROZEN, CUT_OFF -> List.of(15, 60, 200);
+            case FROZEN, CUT_OFF, AGENT_PORT_BLOCKED, AGENT_STOPPED_OFTEN -> List.of(15, 60, 200);
             default -> List.of(15, 60);
         };
         return new Event(

@@ -31,7 +31,10 @@ final class ServerSide implements AutoCloseable {
     private final ServerPlot plot;
 
     /** Each says which pods cannot reach the operator. */
-    private final List<Predicate<SimPod>> blocks = new ArrayList<>();
+    private final List<Predicate<SimPod>> operatorBlocks = new ArrayList<>();
+
+    /** Each says which pods' agents cannot reach the other agents. */
+    private final List<Predicate<SimPod>> portBlocks = new ArrayList<>();
 
     ServerSide(ServerPlot plot, ServerSpec spec) {
         this.plot = plot;
@@ -61,11 +64,9 @@ final class ServerSide implements AutoCloseable {
 
     /** A fault misses a pod that does not exist. */
     private void inject(ServerPlot.Event event) {
-        for (ServerReplica replica : event.reach() == ServerPlot.Reach.ONE_POD
-                ? List.of(server.replicas.get(event.replica()))
-                : server.replicas) {
+        for (ServerReplica replica : server.replicas) {
             IntStream.range(0, plot.spec().size())
-                    .filter(index -> event.reach() == ServerPlot.Reach.ALL_PODS || index == event.index())
+                    .filter(index -> event.hits(server.replicas.indexOf(replica), index))
                     .mapToObj(replica.workload::scheduled)
                     .flatMap(pod -> pod.stream())
                     .forEach(pod -> event.fault().inject(this, replica, pod, event.seconds()));
@@ -74,14 +75,19 @@ final class ServerSide implements AutoCloseable {
 
     /** Keeps the node's pods, also later ones, from the operator. */
     void blockOperator(SimNode node, int seconds) {
-        block(pod -> pod.node == node, seconds);
+        block(operatorBlocks, pod -> pod.node == node, seconds);
     }
 
     void blockOperator(SimPod pod, int seconds) {
-        block(other -> other == pod, seconds);
+        block(operatorBlocks, other -> other == pod, seconds);
     }
 
-    private void block(Predicate<SimPod> which, int seconds) {
+    /** Keeps the agent of the pod, and those of its successors, from the other agents. */
+    void blockAgentPort(SimPod pod, int seconds) {
+        block(portBlocks, other -> other.group == pod.group && other.index() == pod.index(), seconds);
+    }
+
+    private void block(List<Predicate<SimPod>> blocks, Predicate<SimPod> which, int seconds) {
         blocks.add(which);
         applyBlocks();
         world.after(seconds, () -> {
@@ -95,7 +101,8 @@ final class ServerSide implements AutoCloseable {
     }
 
     private void applyBlocks(SimPod pod) {
-        pod.operatorBlocked = blocks.stream().anyMatch(which -> which.test(pod));
+        pod.operatorBlocked = operatorBlocks.stream().anyMatch(which -> which.test(pod));
+        pod.setAgentPortBlocked(portBlocks.stream().anyMatch(which -> which.test(pod)));
     }
 
     @Override

@@ -25,9 +25,9 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 class ServerTwinTest {
     /** CI runs one seed for each first fault, and all that are marked here. */
-    private static final Map<Integer, KnownFault> MARKS = Map.of(3, KnownFault.SERVER_WAITS_FOR_OPERATOR);
+    private static final Map<Integer, KnownFault> MARKS = Map.of(3, KnownFault.SERVER_WAITS_FOR_OPERATOR, 6, KnownFault.BLOCKED_PORT_RESTARTS_SERVER);
 
-    private static final int FIRST_FAULTS = 6;
+    private static final int FIRST_FAULTS = 8;
     private static final int LOAD_SECONDS = 20;
 
     @Test
@@ -79,19 +79,29 @@ class ServerTwinTest {
     }
 
     private static ServerComparison play(ServerSpec.Labels labels, Event event) {
-        ServerSpec spec = new ServerSpec(labels, 2, LOAD_SECONDS, 300, 2, false);
-        return ServerComparison.run(new ServerPlot(1, spec, List.of(event)), timeline -> {});
+        return play(labels, false, event);
+    }
+
+    private static ServerComparison play(ServerSpec.Labels labels, boolean hidesConnections, Event... events) {
+        ServerSpec spec = new ServerSpec(labels, 2, LOAD_SECONDS, 300, 2, false, hidesConnections);
+        return ServerComparison.run(new ServerPlot(1, spec, List.of(events)), timeline -> {});
     }
 
     private static void print(List<ServerComparison> all) {
         List<ServerComparison> failed =
                 all.stream().filter(one -> !one.passes()).toList();
         failed.forEach(System.out::println);
-        System.out.println(all.size() + " servers: "
-                + all.stream()
-                        .collect(
-                                Collectors.groupingBy(ServerComparison::verdict, TreeMap::new, Collectors.counting())));
+        printVerdicts("servers", all);
+        all.stream()
+                .collect(Collectors.groupingBy(one -> one.plot().spec().labels(), TreeMap::new, Collectors.toList()))
+                .forEach((labels, some) -> printVerdicts("with " + labels, some));
         Causes.print(failed.stream()
                 .map(one -> one.plot().events().stream().map(Event::fault).toList()));
+    }
+
+    private static void printVerdicts(String what, List<ServerComparison> some) {
+        Map<ServerComparison.Verdict, Long> counts = some.stream()
+                .collect(Collectors.groupingBy(ServerComparison::verdict, TreeMap::new, Collectors.counting()));
+        System.out.println(some.size() + " " + what + ": " + counts);
     }
 }
