@@ -45,7 +45,6 @@ final class AwaitedMembers {
     private Map<MemberId, Silence> suspects = Map.of();
     private long requestNanos = Long.MIN_VALUE;
     private List<RosterMember> awaited = List.of();
-    private boolean seesNoConnection;
 
     /** The span in which a suspected member's traffic has ended, if its whole pod has stopped or is cut off. */
     private record Silence(long earliestNanos, long latestNanos) {}
@@ -90,12 +89,8 @@ final class AwaitedMembers {
         sample.connections()
                 .forEach(one -> traffic.merge(one.peer(), Traffic.of(one, sample.atNanos()), Traffic::with));
         suspects = findSuspects(view, observed, sample.atNanos());
-        List<RosterMember> connected = view.members().stream()
+        awaited = view.members().stream()
                 .map(MemberView::member)
-                .filter(member -> traffic.containsKey(member.id()))
-                .toList();
-        seesNoConnection = connected.isEmpty();
-        awaited = connected.stream()
                 .filter(member -> Optional.ofNullable(traffic.get(member.id()))
                         .filter(its -> isAwaited(member.id(), its, sample.atNanos()))
                         .isPresent())
@@ -147,10 +142,5 @@ final class AwaitedMembers {
     /** Returns a member for which the server waits. */
     Optional<RosterMember> first() {
         return awaited.stream().findFirst();
-    }
-
-    /** Returns whether the latest sample had no connection to a member. False before the first sample. */
-    boolean seesNoConnection() {
-        return seesNoConnection;
     }
 }

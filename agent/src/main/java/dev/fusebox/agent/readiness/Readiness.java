@@ -27,10 +27,11 @@ import java.util.function.Supplier;
 import java.util.logging.Logger;
 
 /**
- * Decides whether the pod is ready: each group that asks for it must be intact at full size. For a server, a fault that
- * may be one of an agent counts only while the server {@link AwaitedMembers waits for that member}. The operator only
- * sends the rules. The answer comes from the member's own view, so it stays right without the operator. On the loop's
- * thread.
+ * Decides whether the pod is ready: each group that asks for it must be intact at full size. A server without
+ * fusebox-run needs no epoch, because it serves whatever happens to the agents. Its pod is unready only while the server
+ * {@link AwaitedMembers waits for a silent member}, or another server of its group is known to have failed or left. The
+ * operator only sends the rules. The answer comes from the member's own view, so it stays right without the operator. On
+ * the loop's thread.
  */
 public final class Readiness implements ApplicationSampler.Clients {
     /** Twice the groups that an agent can be in, because a rule comes before its roster. */
@@ -38,8 +39,14 @@ public final class Readiness implements ApplicationSampler.Clients {
 
     private static final Set<VerdictKind> SERVER_VERDICTS =
             Set.of(VerdictKind.LEFT, VerdictKind.APPLICATION_FAILED, VerdictKind.REPORTED);
-    private static final Set<Trigger> SERVER_TRIGGERS =
-            Set.of(Trigger.REQUESTED, Trigger.HANG, Trigger.PROCESS_ENDED, Trigger.UNHEALTHY, Trigger.POD_REMOVED);
+    private static final Set<Trigger> SERVER_TRIGGERS = Set.of(
+            Trigger.REQUESTED,
+            Trigger.HANG,
+            Trigger.COMMAND_FAILED,
+            Trigger.COMMAND_LOST_PEER,
+            Trigger.PROCESS_ENDED,
+            Trigger.UNHEALTHY,
+            Trigger.POD_REMOVED);
     private static final Logger LOG = Logger.getLogger(Readiness.class.getName());
 
     private final ReadinessFile file;
@@ -200,7 +207,7 @@ public final class Readiness implements ApplicationSampler.Clients {
 
     private Optional<String> whyNotReady(String group, Rule rule) {
         return whyHeldOut(group)
-                .or(() -> whyNotWhole(group, rule.fullSize()).filter(why -> !isLeftToConnections(group, rule)))
+                .or(() -> whyNotWhole(group, rule.fullSize()).filter(_ -> mustBeWhole(group, rule)))
                 .or(this::whyNotServing);
     }
 
@@ -216,15 +223,14 @@ public final class Readiness implements ApplicationSampler.Clients {
         return false;
     }
 
-    /** Returns whether all that is wrong with the group may be a fault of agents, and the connections can tell. */
-    private boolean isLeftToConnections(String group, Rule rule) {
-        AwaitedMembers members = waits.get(group);
-        // Before its first sample, only a restarted agent can have a server that serves.
-        boolean connected = members == null ? file.existedAtStart() : !members.seesNoConnection();
-        return rule.basis() == Basis.CONNECTIONS
-                && connected
-                && view.apply(group)
-                        .filter(current -> current.members().size() >= rule.fullSize() && !hasFaultOfServer(current))
+    /**
+     * Returns whether the group's state counts. For a server without fusebox-run, that takes a known fault. When a pod has
+     * left, the operator removes it from the roster, so a short roster is such a fault too.
+     */
+    private boolean mustBeWhole(String group, Rule rule) {
+        return rule.basis() != Basis.CONNECTIONS
+                || view.apply(group)
+                        .filter(current -> current.members().size() < rule.fullSize() || hasFaultOfServer(current))
                         .isPresent();
     }
 

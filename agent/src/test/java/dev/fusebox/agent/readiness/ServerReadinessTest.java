@@ -45,6 +45,7 @@ class ServerReadinessTest {
 
     private final Path folder;
     private long nowNanos;
+    private boolean inEpoch = true;
     private FuseState fuse = FuseState.BURNT;
     private Optional<BurnCause> cause = Optional.empty();
     private MemberView worker = member("worker", MemberState.FAILED, Optional.of(VerdictKind.UNREACHABLE));
@@ -60,13 +61,14 @@ class ServerReadinessTest {
     private Readiness start() {
         return new Readiness(
                 new ReadinessFile(Optional.of(folder)),
-                () -> List.of(ROSTER),
+                () -> inEpoch ? List.of(ROSTER) : List.of(),
                 group -> Optional.of(new GroupView(
-                        EPOCH,
-                        1,
-                        fuse,
-                        cause,
-                        List.of(member("leader", MemberState.HEALTHY, Optional.empty()), worker))),
+                                EPOCH,
+                                1,
+                                fuse,
+                                cause,
+                                List.of(member("leader", MemberState.HEALTHY, Optional.empty()), worker)))
+                        .filter(_ -> inEpoch),
                 new RestartedServer(OptionalLong::empty, (kind, timeout, answer) -> {}, () -> nowNanos),
                 () -> nowNanos);
     }
@@ -181,11 +183,22 @@ class ServerReadinessTest {
         }
     }
 
-    @Test
-    void fuseDecidesWhereTheAgentSeesNoConnection() {
+    @ParameterizedTest
+    @CsvSource({"BURNT, FAILED", "FORMING, FORMING", "FORMING, MISSING"})
+    void silentAgentLeavesThePodReadyWhereNoConnectionIsSeen(FuseState state, MemberState ofWorker) {
+        fuse = state;
+        worker = member("worker", ofWorker, Optional.empty());
         sample();
-        assertThat(answer()).isEqualTo(BURNT);
+        assertThat(answer()).isEqualTo(READY);
         assertThat(readiness.holdsOut(EPOCH.group())).isFalse();
+    }
+
+    @Test
+    void podInNoEpochIsReadyUnlessItsServerIsWrapped() {
+        inEpoch = false;
+        assertThat(answer()).isEqualTo(READY);
+        apply(Basis.FUSE_AND_CONNECTIONS, 2);
+        assertThat(answer()).isEqualTo("this pod is in no epoch of ml/serve");
     }
 
     @ParameterizedTest
@@ -196,19 +209,24 @@ class ServerReadinessTest {
         assertThat(answer()).isEqualTo(BURNT);
     }
 
-    @Test
-    void burnByAnApplicationAndAGroupBelowItsSizeNeedNoWait() {
+    @ParameterizedTest
+    @EnumSource(names = {"REQUESTED", "HANG", "COMMAND_FAILED", "COMMAND_LOST_PEER"})
+    void burnByAnApplicationNeedsNoWait(Trigger trigger) {
         sample(connection(60_000, 50_000, false));
-        cause = Optional.of(BurnCause.signal(Trigger.REQUESTED, List.of(), WORKER, ""));
+        cause = Optional.of(BurnCause.signal(trigger, List.of(), WORKER, ""));
         assertThat(answer()).isEqualTo(BURNT);
-        cause = Optional.empty();
+    }
+
+    @Test
+    void groupBelowItsSizeNeedsNoWait() {
+        sample(connection(60_000, 50_000, false));
         apply(Basis.CONNECTIONS, 3);
         assertThat(answer()).isEqualTo(BURNT);
     }
 
     @Test
-    void onlyARestartedAgentLeavesThePodReadyBeforeItsFirstSampleAndItKeepsTheBasis() {
-        assertThat(answer()).isEqualTo(BURNT);
+    void podIsReadyBeforeTheFirstSampleAndARestartedAgentKeepsTheBasis() {
+        assertThat(answer()).isEqualTo(READY);
         readiness = start();
         assertThat(answer()).isEqualTo(READY);
         sample(connection(9_000, 60_000, false));

@@ -25,7 +25,8 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 class ServerTwinTest {
     /** CI runs one seed for each first fault, and all that are marked here. */
-    private static final Map<Integer, KnownFault> MARKS = Map.of(3, KnownFault.SERVER_WAITS_FOR_OPERATOR, 6, KnownFault.BLOCKED_PORT_RESTARTS_SERVER);
+    private static final Map<Integer, KnownFault> MARKS =
+            Map.of(3, KnownFault.SERVER_WAITS_FOR_OPERATOR, 6, KnownFault.BLOCKED_PORT_RESTARTS_SERVER);
 
     private static final int FIRST_FAULTS = 8;
     private static final int LOAD_SECONDS = 20;
@@ -57,6 +58,38 @@ class ServerTwinTest {
         ServerComparison result = play(labels, new Event(fault, Reach.ALL_PODS, 0, 0, 0, 15));
 
         assertThat(result.ours()).isEqualTo(new Losses(0, 0));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"AGENT_PORT_BLOCKED, false", "AGENT_PORT_BLOCKED, true", "AGENT_STOPPED_OFTEN, true"})
+    void serversStayWhileTheirAgentsLoseEachOtherWhetherOrNotThoseSeeAConnection(
+            ServerFault fault, boolean hidesConnections) {
+        ServerComparison result =
+                play(ServerSpec.Labels.SERVING, hidesConnections, new Event(fault, Reach.EACH_REPLICA, 0, 1, 0, 34));
+
+        assertThat(result.ours()).isEqualTo(new Losses(0, 0));
+    }
+
+    @Test
+    void recreatedReplicaEntersItsServiceWhileAWorkerCannotReachTheOperator() {
+        ServerComparison result = play(
+                ServerSpec.Labels.SERVING,
+                false,
+                new Event(ServerFault.NODE_WITHOUT_OPERATOR, Reach.EACH_REPLICA, 0, 1, 0, 90),
+                new Event(ServerFault.CRASH, Reach.ONE_POD, 0, 0, 1, 0));
+
+        assertThat(result.ours().seconds()).isLessThanOrEqualTo(result.twin().seconds() + 3);
+    }
+
+    @Test
+    void returnOfTheOperatorLeavesAReplicaInItsServiceThatHasStartedWithoutIt() {
+        ServerComparison result = play(
+                ServerSpec.Labels.SERVING,
+                false,
+                new Event(ServerFault.OPERATORS_DOWN, Reach.ONE_POD, 0, 0, 0, 60),
+                new Event(ServerFault.CRASH, Reach.ONE_POD, 0, 0, 1, 0));
+
+        assertThat(result.ours().seconds()).isLessThanOrEqualTo(result.twin().seconds() + 3);
     }
 
     @Test

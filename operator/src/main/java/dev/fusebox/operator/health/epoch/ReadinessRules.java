@@ -18,7 +18,8 @@ import java.util.Map;
 /**
  * Lets a group keep its pods unready until enough of them run together. Each agent serves a readiness probe, and this
  * class sends the agent its rule: the number of members that must be running together, without a failure, for the probe
- * to pass. The number is 0 if the group's spec does not ask for this.
+ * to pass. The number is 0 if the group's spec does not ask for this. For a server without fusebox-run, the rule's basis
+ * tells the agent to wait for no epoch, and to count only faults of the servers.
  *
  * <p>Rules are sent whether or not the group is running. The rule 0 is sent too, because an agent may fail its
  * readiness probe until it has heard from a group. Not thread-safe.
