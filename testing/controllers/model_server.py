@@ -4,6 +4,7 @@ import contextlib
 import http.client
 import signal
 import time
+from collections.abc import Iterator
 from concurrent.futures import Future, ThreadPoolExecutor
 from typing import NamedTuple
 
@@ -21,6 +22,7 @@ FAULTS = ("engine", "freeze", "cut", "update")
 # How long a worker stays frozen or cut off, and how long no request may fail before a fault counts as over.
 FAULT_SECONDS, CALM_SECONDS = 30, 8
 REJOIN_SECONDS = 3
+AGENT_PORT = "7946"
 
 
 class Cost(NamedTuple):
@@ -72,6 +74,15 @@ class ModelServer(Serving):
             time.sleep(seconds)
         finally:
             send(signal.SIGCONT, agents)
+
+    @contextlib.contextmanager
+    def agents_port_blocked(self) -> Iterator[None]:
+        """The servers' traffic passes, and so does that with the operator."""
+        leaders = [f"{self.name}-{replica}" for replica in range(self.replicas)]
+        with contextlib.ExitStack() as faults:
+            for leader in leaders:
+                faults.callback(self.job.cluster.heal, self.job.fault("cut", leader, "--tcp-port", AGENT_PORT))
+            yield
 
     def kill_agents(self) -> None:
         """Returns when new agents answer in all pods."""

@@ -9,7 +9,7 @@ from driver.cluster import OPERATOR_NODE
 from driver.manifests import FUSEBOX_API, GROUP, manifest, pod_specs
 from model_server import LABELS, ModelServer
 
-STALL_SECONDS = 15
+STALL_SECONDS, BLOCK_SECONDS = 15, 30
 MOST_FAILED_REQUESTS, RETURN_SECONDS, NEW_PODS_SECONDS = 15, 3, 60
 
 
@@ -23,6 +23,16 @@ def probe_was_cut_short(job):
     return any("reset by peer" in message or "EOF" in message for message in messages)
 
 
+def stay_while_the_agents_port_is_blocked(server):
+    job, since = server.job, time.time()
+    with server.agents_port_blocked():
+        job.until("the agents to lose each other", lambda: job.status()["fuse"] != "Intact")
+        assert not job.wait(lambda: server.left_after(0, since) is not None, 2)
+        assert server.ask().result()
+    job.until("the agents to meet again", lambda: job.status()["fuse"] == "Intact")
+    assert server.left_after(0, since) is None
+
+
 def test_replica_stays_through_faults_of_its_agents_and_leaves_for_a_frozen_worker_without_the_operator(
     bench, tmp_path
 ):
@@ -33,8 +43,12 @@ def test_replica_stays_through_faults_of_its_agents_and_leaves_for_a_frozen_work
     for labels in LABELS["first label"], LABELS["both labels"] | {GROUP: "patient"}:
         job = bench.job("lws")
         servers[job] = ModelServer(job, [patient, *vllm_sample.with_stand_in(0, tmp_path)], labels, replicas=1)
-    for server in servers.values():
-        server.until_ready(1)
+    unwrapped, wrapped = servers.values()
+    unwrapped.until_ready(1)
+    # The server is ready without an epoch, but only an intact one lets the agents notice the faults.
+    unwrapped.job.until("an intact epoch", lambda: unwrapped.job.status().get("fuse") == "Intact")
+    stay_while_the_agents_port_is_blocked(unwrapped)
+    wrapped.until_ready(1)
 
     def meet_faults(job):
         server = servers[job]
@@ -114,6 +128,27 @@ class TestServerFaults:
         with bench.cluster.operator_stopped():
             meet_all(", no operator")
         assert missed == []
+
+    def test_blocked_port_and_repeated_stalls_of_agents_cost_no_request(self, bench, start):
+        ((job, (_, server)),) = start("first label").items()
+
+        def block():
+            with server.agents_port_blocked():
+                time.sleep(BLOCK_SECONDS)
+
+        def stall_often():
+            for _ in range(8):
+                server.stall_agents(4)
+                time.sleep(1)
+
+        failures = {}
+        for fault, make in {"the agents' port is blocked": block, "the agents stall repeatedly": stall_often}.items():
+            job.until("intact epochs", lambda: all(group["status"]["fuse"] == "Intact" for group in job.groups()))
+            since = time.time()
+            make()
+            failures[fault], sent = server.failed_requests(since, time.time() + 5)
+            bench.report(job, fault, f"{failures[fault]} of {sent} failed, load {os.getloadavg()[0]:.0f}")
+        assert not any(failures.values()), failures
 
     # Two cores answer five requests a second for only one real vLLM, so the servers take turns.
     @pytest.mark.parametrize("name", ["no label", "first label"])
