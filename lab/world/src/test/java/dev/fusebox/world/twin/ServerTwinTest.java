@@ -25,9 +25,10 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 class ServerTwinTest {
     /** CI runs one seed for each first fault, and all that are marked here. */
-    private static final Map<Integer, KnownFault> MARKS = Map.of(3, KnownFault.SERVER_WAITS_FOR_OPERATOR);
+    private static final Map<Integer, KnownFault> MARKS =
+            Map.of(3, KnownFault.SERVER_WAITS_FOR_OPERATOR, 6, KnownFault.BLOCKED_PORT_RESTARTS_SERVER);
 
-    private static final int FIRST_FAULTS = 6;
+    private static final int FIRST_FAULTS = 8;
     private static final int LOAD_SECONDS = 20;
 
     @Test
@@ -59,6 +60,38 @@ class ServerTwinTest {
         assertThat(result.ours()).isEqualTo(new Losses(0, 0));
     }
 
+    @ParameterizedTest
+    @CsvSource({"AGENT_PORT_BLOCKED, false", "AGENT_PORT_BLOCKED, true", "AGENT_STOPPED_OFTEN, true"})
+    void serversStayWhileTheirAgentsLoseEachOtherWhetherOrNotThoseSeeAConnection(
+            ServerFault fault, boolean hidesConnections) {
+        ServerComparison result =
+                play(ServerSpec.Labels.SERVING, hidesConnections, new Event(fault, Reach.EACH_REPLICA, 0, 1, 0, 34));
+
+        assertThat(result.ours()).isEqualTo(new Losses(0, 0));
+    }
+
+    @Test
+    void recreatedReplicaEntersItsServiceWhileAWorkerCannotReachTheOperator() {
+        ServerComparison result = play(
+                ServerSpec.Labels.SERVING,
+                false,
+                new Event(ServerFault.NODE_WITHOUT_OPERATOR, Reach.EACH_REPLICA, 0, 1, 0, 90),
+                new Event(ServerFault.CRASH, Reach.ONE_POD, 0, 0, 1, 0));
+
+        assertThat(result.ours().seconds()).isLessThanOrEqualTo(result.twin().seconds() + 3);
+    }
+
+    @Test
+    void returnOfTheOperatorLeavesAReplicaInItsServiceThatHasStartedWithoutIt() {
+        ServerComparison result = play(
+                ServerSpec.Labels.SERVING,
+                false,
+                new Event(ServerFault.OPERATORS_DOWN, Reach.ONE_POD, 0, 0, 0, 60),
+                new Event(ServerFault.CRASH, Reach.ONE_POD, 0, 0, 1, 0));
+
+        assertThat(result.ours().seconds()).isLessThanOrEqualTo(result.twin().seconds() + 3);
+    }
+
     @Test
     void replicaLeavesItsServiceWhileAWorkerIsFrozen() {
         ServerComparison result =
@@ -79,19 +112,29 @@ class ServerTwinTest {
     }
 
     private static ServerComparison play(ServerSpec.Labels labels, Event event) {
-        ServerSpec spec = new ServerSpec(labels, 2, LOAD_SECONDS, 300, 2, false);
-        return ServerComparison.run(new ServerPlot(1, spec, List.of(event)), timeline -> {});
+        return play(labels, false, event);
+    }
+
+    private static ServerComparison play(ServerSpec.Labels labels, boolean hidesConnections, Event... events) {
+        ServerSpec spec = new ServerSpec(labels, 2, LOAD_SECONDS, 300, 2, false, hidesConnections);
+        return ServerComparison.run(new ServerPlot(1, spec, List.of(events)), timeline -> {});
     }
 
     private static void print(List<ServerComparison> all) {
         List<ServerComparison> failed =
                 all.stream().filter(one -> !one.passes()).toList();
         failed.forEach(System.out::println);
-        System.out.println(all.size() + " servers: "
-                + all.stream()
-                        .collect(
-                                Collectors.groupingBy(ServerComparison::verdict, TreeMap::new, Collectors.counting())));
+        printVerdicts("servers", all);
+        all.stream()
+                .collect(Collectors.groupingBy(one -> one.plot().spec().labels(), TreeMap::new, Collectors.toList()))
+                .forEach((labels, some) -> printVerdicts("with " + labels, some));
         Causes.print(failed.stream()
                 .map(one -> one.plot().events().stream().map(Event::fault).toList()));
+    }
+
+    private static void printVerdicts(String what, List<ServerComparison> some) {
+        Map<ServerComparison.Verdict, Long> counts = some.stream()
+                .collect(Collectors.groupingBy(ServerComparison::verdict, TreeMap::new, Collectors.counting()));
+        System.out.println(some.size() + " " + what + ": " + counts);
     }
 }
