@@ -131,6 +131,21 @@ func TestDiagnosisOfANamedRankInAnOperationSaysThatItWaitsForOtherRanks(t *testi
 	}
 }
 
+func TestRankIsAliveWhileItsPoolGradesAndLifelessOnceThatIsStuck(t *testing.T) {
+	j := startWatched(t, `import multiprocessing
+def grade(_):
+    while not os.path.exists("stuck"):
+        print("right", flush=True); time.sleep(0.1)
+    signal.pause()
+pool = multiprocessing.get_context("fork").Pool(1)
+dist.init_process_group(); pool.map(grade, ["samples"])`)
+	j.fake.AwaitRankReport(t, "the child is a sign of life", func(report agent.RankReport) bool {
+		return report.Sign == "newProcess" && report.LifelessMilliseconds == 0 && report.Processes[0].MainStillMilliseconds > 2000
+	})
+	writeBelow(t, j.Dir, "stuck", "")
+	j.fake.AwaitRankReport(t, "the pod is lifeless", func(report agent.RankReport) bool { return report.LifelessMilliseconds > 1000 })
+}
+
 func TestErrorInTheProbeGivesOneLineAndTheProgramGoesOn(t *testing.T) {
 	j := startWatched(t, "dist.init_process_group(); input()\nos.environ['DUMP'] = 'no JSON'; input()")
 	j.goOnAfter(t, "working job.py:2")

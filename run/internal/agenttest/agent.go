@@ -21,16 +21,17 @@ import (
 type Agent struct {
 	Endpoint string
 
-	mutex     sync.Mutex
-	changed   chan struct{}
-	groups    agent.Groups
-	dropping  bool
-	calls     []string
-	leaves    []string
-	snapshots atomic.Int64
-	ranks     atomic.Value
-	first     agent.FirstError
-	failed    agent.Failure
+	mutex      sync.Mutex
+	changed    chan struct{}
+	groups     agent.Groups
+	dropping   bool
+	calls      []string
+	leaves     []string
+	snapshots  atomic.Int64
+	ranks      atomic.Value
+	rankReport atomic.Pointer[agent.RankReport]
+	first      agent.FirstError
+	failed     agent.Failure
 	// barrier is what the operator says about the next epoch.
 	barrier agent.Answer
 }

@@ -17,9 +17,19 @@ func (a *Agent) AwaitRanks(t testing.TB, wanted string) {
 	testenv.Eventually(t, fmt.Sprintf("the ranks are %q", wanted), func() bool { return a.ranks.Load() == wanted })
 }
 
+// AwaitRankReport waits until the latest report has a process, and meets the condition.
+func (a *Agent) AwaitRankReport(t testing.TB, what string, condition func(agent.RankReport) bool) {
+	t.Helper()
+	testenv.Eventually(t, what, func() bool {
+		report := a.rankReport.Load()
+		return report != nil && len(report.Processes) > 0 && condition(*report)
+	})
+}
+
 func (a *Agent) takeRanks(w http.ResponseWriter, r *http.Request) {
-	var report struct{ Processes []agent.Rank }
+	var report agent.RankReport
 	json.NewDecoder(r.Body).Decode(&report)
+	a.rankReport.Store(&report)
 	var ranks []string
 	for _, rank := range report.Processes {
 		ranks = append(ranks, strings.TrimSpace(rank.State+" "+rank.Location))

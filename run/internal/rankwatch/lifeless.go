@@ -68,7 +68,7 @@ func (c *lifeClock) takeReading(reports []report, stores []vitals.Store, now tim
 	ranks := map[int]vitals.Rank{}
 	for _, each := range reports {
 		if each.State != "joining" {
-			ranks[each.PID] = vitals.Rank{Role: each.role(), ProbeThread: each.Thread}
+			ranks[each.PID] = vitals.Rank{Role: each.role(), ProbeThread: each.Thread, AwaitsThread: each.AwaitsThread}
 		}
 	}
 	snapshot := c.read(ranks, stores, now.Sub(c.aliveAt) >= statesTime)

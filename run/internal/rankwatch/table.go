@@ -39,6 +39,8 @@ type report struct {
 	Sight string
 	// PollsLock is whether it waits for a lock file.
 	PollsLock bool
+	// AwaitsThread is whether it waits for the result of another thread.
+	AwaitsThread bool
 	// HasLeft is whether the rank has destroyed its process groups.
 	HasLeft bool
 	// Thread is the probe's own.

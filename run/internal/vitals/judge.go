@@ -3,6 +3,7 @@ package vitals
 
 import (
 	"cmp"
+	"maps"
 	"time"
 )
 
@@ -20,12 +21,13 @@ const shortestTurn = 200 * time.Microsecond
 // Sign is a kind of sign of life, by the name that the agent knows.
 type Sign string
 
-// A probe sees the first three signs, and the kernel shows the others. Unknown stands for missing counters.
+// A probe sees the first three signs, and the kernel shows the others. Child is a process that was started, or an
+// awaited one that advances. Unknown stands for missing counters.
 const (
 	MainThread Sign = "mainThread"
 	Save       Sign = "save"
 	Debugger   Sign = "debugger"
-	NewProcess Sign = "newProcess"
+	Child      Sign = "newProcess"
 	HeldThread Sign = "heldThread"
 	Network    Sign = "network"
 	Files      Sign = "files"
@@ -66,6 +68,12 @@ type Process struct {
 	ChildFaults int64
 	Ran         time.Duration
 	Threads     map[int]Thread
+	// Awaited is whether a rank waits for this process, or for its ancestor. Then any data that it moves shows work.
+	Awaited bool
+	// Connections has the bytes of each TCP connection of an awaited process.
+	Connections map[string]int64
+
+	parent int
 }
 
 // Thread is the scheduler's counters of one thread.
@@ -120,12 +128,16 @@ func (j *Judge) SignOfLife(next Snapshot) (sign Sign) {
 	return sign
 }
 
-// event finds a process that was started, or a thread that is held up by a disk, a debugger or a lack of processors.
+// event finds a process that was started, an awaited one that has moved data, or a thread that is held up by a disk, a
+// debugger or a lack of processors.
 func event(last, next Snapshot) Sign {
 	for pid, now := range next.Processes {
 		before, known := last.Processes[pid]
 		if now.Role != Bystander && (!known || now.ChildFaults != before.ChildFaults) {
-			return NewProcess
+			return Child
+		}
+		if now.Awaited && before.Awaited && (now.Bytes != before.Bytes || !maps.Equal(now.Connections, before.Connections)) {
+			return Child
 		}
 		for id, thread := range now.Threads {
 			earlier := before.Threads[id]

@@ -3,6 +3,7 @@ package vitals
 import (
 	"bytes"
 	"encoding/binary"
+	"math"
 	"net"
 	"os"
 	"slices"
@@ -21,6 +22,8 @@ const (
 const (
 	sockDiagByFamily, inetDiagInfo, established = 20, 2, 1
 	requestBytes, diagMessageBytes, infoBytes   = 72, 72, 144
+	unixRequestBytes, unixMessageBytes          = 40, 16
+	unixShowPeer, unixDiagPeer                  = 4, 2
 )
 
 // network counts the pod's traffic, because /proc/PID/io misses that of sockets. It leaves out the connections at some
@@ -88,18 +91,54 @@ func (n *network) follow(ports []int) (added int64) {
 	return added
 }
 
-// visitSockets passes the inet_diag_msg of each established TCP socket; of none where the kernel lacks sock_diag.
+// payloadBytes returns the data that each TCP connection has carried, by its link in /proc/PID/fd. Keep-alives add none.
+func payloadBytes(ignoredPorts []int) map[string]int64 {
+	found := map[string]int64{}
+	for _, family := range []byte{syscall.AF_INET, syscall.AF_INET6} {
+		visitSockets(family, func(socket []byte) {
+			local, remote := binary.BigEndian.Uint16(socket[4:]), binary.BigEndian.Uint16(socket[6:])
+			if !slices.Contains(ignoredPorts, int(local)) && !slices.Contains(ignoredPorts, int(remote)) {
+				found[socketLink(binary.NativeEndian.Uint32(socket[68:]))] = bytesOnWire(socket[diagMessageBytes:], 0)
+			}
+		})
+	}
+	return found
+}
+
+// unixPeer returns the inode of the other end of a Unix socket, or 0.
+func unixPeer(inode uint32) (peer uint32) {
+	order := binary.NativeEndian
+	request := [unixRequestBytes]byte{
+		0: unixRequestBytes, 4: sockDiagByFamily, 6: syscall.NLM_F_REQUEST, 16: syscall.AF_UNIX, 28: unixShowPeer,
+	}
+	order.PutUint32(request[24:], inode)
+	// A cookie of all ones matches any socket.
+	order.PutUint64(request[32:], math.MaxUint64)
+	askSockDiag(request[:], unixMessageBytes+8, func(socket []byte) {
+		if attribute := socket[unixMessageBytes:]; order.Uint16(attribute[2:]) == unixDiagPeer {
+			peer = order.Uint32(attribute[4:])
+		}
+	})
+	return peer
+}
+
+// visitSockets passes the inet_diag_msg of each established TCP socket.
 func visitSockets(family byte, visit func([]byte)) {
+	request := [requestBytes]byte{
+		0: requestBytes, 4: sockDiagByFamily, 6: syscall.NLM_F_REQUEST, 7: syscall.NLM_F_DUMP >> 8,
+		16: family, 17: syscall.IPPROTO_TCP, 18: 1 << (inetDiagInfo - 1), 20: 1 << established,
+	}
+	askSockDiag(request[:], diagMessageBytes, visit)
+}
+
+// askSockDiag passes each answer that has at least that size; none where the kernel lacks sock_diag.
+func askSockDiag(request []byte, leastBytes int, visit func([]byte)) {
 	file, err := syscall.Socket(syscall.AF_NETLINK, syscall.SOCK_DGRAM|syscall.SOCK_CLOEXEC|syscall.SOCK_NONBLOCK, syscall.NETLINK_INET_DIAG)
 	if err != nil {
 		return
 	}
 	defer syscall.Close(file)
-	request := [requestBytes]byte{
-		0: requestBytes, 4: sockDiagByFamily, 6: syscall.NLM_F_REQUEST, 7: syscall.NLM_F_DUMP >> 8,
-		16: family, 17: syscall.IPPROTO_TCP, 18: 1 << (inetDiagInfo - 1), 20: 1 << established,
-	}
-	syscall.Write(file, request[:])
+	syscall.Write(file, request)
 	for buffer := make([]byte, 8<<10); ; {
 		n, _ := syscall.Read(file, buffer)
 		if n <= 0 {
@@ -107,7 +146,7 @@ func visitSockets(family byte, visit func([]byte)) {
 		}
 		messages, _ := syscall.ParseNetlinkMessage(buffer[:n])
 		for _, message := range messages {
-			if message.Header.Type != sockDiagByFamily || len(message.Data) < diagMessageBytes {
+			if message.Header.Type != sockDiagByFamily || len(message.Data) < leastBytes {
 				return
 			}
 			visit(message.Data)

@@ -17,6 +17,8 @@ type Rank struct {
 	Role Role
 	// ProbeThread does no work for the program.
 	ProbeThread int
+	// AwaitsThread is whether the main thread waits for the result of another thread, as it does for a pool of processes.
+	AwaitsThread bool
 }
 
 // Store is a key-value store of PyTorch. All ranks poll it in a hang too, so neither its traffic nor its threads show life.
@@ -49,8 +51,9 @@ func (r *Reader) Read(ranks map[int]Rank, stores []Store, withStates bool) Snaps
 			storeThreads[store.PID] = store.Threads
 		}
 	}
-	for _, pid := range r.Processes() {
-		folder := "/proc/" + strconv.Itoa(pid)
+	pids := r.Processes()
+	for _, pid := range pids {
+		folder := procFolder(pid)
 		stat := afterName(r.text(folder + "/stat"))
 		if len(stat) < 15 {
 			continue
@@ -63,6 +66,7 @@ func (r *Reader) Read(ranks map[int]Rank, stores []Store, withStates bool) Snaps
 		}
 		found.Processes[pid] = r.process(folder, stat, rank, storeThreads[pid], withStates)
 	}
+	r.markAwaited(found.Processes, pids, ranks, ports)
 	for pid := range ranks {
 		if _, isListed := found.Processes[pid]; !isListed {
 			r.missing = "the process of a rank"
@@ -83,7 +87,7 @@ func (r *Reader) process(folder string, stat []string, rank Rank, storeThreads [
 	if io == "" {
 		r.missing = "/proc/PID/io"
 	}
-	found := Process{Role: rank.Role, Bytes: movedBytes(io), ChildFaults: number(stat[8])}
+	found := Process{Role: rank.Role, Bytes: movedBytes(io), ChildFaults: number(stat[8]), parent: int(number(stat[1]))}
 	for _, id := range storeThreads {
 		found.Bytes -= movedBytes(r.text(folder + "/task/" + strconv.Itoa(id) + "/io"))
 	}
@@ -134,6 +138,8 @@ func (r *Reader) text(path string) string {
 	n, _ := syscall.Read(file, r.buffer[:])
 	return string(r.buffer[:max(0, n)])
 }
+
+func procFolder(pid int) string { return "/proc/" + strconv.Itoa(pid) }
 
 // movedBytes reads a file "io". Only read_bytes has the pages of mapped files.
 func movedBytes(io string) int64 {

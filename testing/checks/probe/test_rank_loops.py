@@ -7,6 +7,7 @@ import threading
 import time
 import weakref
 from collections.abc import Callable, Iterator
+from concurrent.futures import Future
 from typing import Any
 
 import pytest
@@ -136,6 +137,26 @@ def test_repeated_tries_for_a_lock_file_are_lifeless(program: Program) -> None:
 def test_rank_that_polls_for_its_peers_is_lifeless(program: Program, state: str) -> None:
     program.start("asks_a_server", "client.py")
     assert quiet_seconds(program, program.answer, state) == 21
+
+
+@pytest.mark.parametrize("wait, awaits_thread", [("future", True), ("join", True), ("event", False)])
+def test_only_a_wait_for_a_result_awaits_a_thread(wait: str, awaits_thread: bool) -> None:
+    future: Future[None] = Future()
+    event = threading.Event()
+    other = threading.Thread(target=event.wait, daemon=True)
+    waits: dict[str, Callable[[], object]] = {"future": future.result, "join": other.join, "event": event.wait}
+    waiter = threading.Thread(target=lambda: waits[wait](), daemon=True)
+    other.start()
+    waiter.start()
+    watched, deadline = MainThread(waiter.ident), time.monotonic() + 60
+    while not {"wait", "join"} & {code.co_name for code, _, _ in watched.calls()}:
+        assert time.monotonic() < deadline
+
+    report = Signs(lambda _: {"state": "working", "mainStillMilliseconds": 5000}, watched).sample(5)
+
+    future.set_result(None)
+    event.set()
+    assert report["awaitsThread"] is awaits_thread
 
 
 def test_sampled_call_frees_its_arguments_when_it_returns(program: Program) -> None:

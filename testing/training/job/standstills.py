@@ -7,6 +7,7 @@ import os
 import signal
 import socket
 import subprocess
+import sys
 import threading
 import time
 from collections.abc import Callable
@@ -75,6 +76,12 @@ def ask_for_each_sample() -> None:
         threading.Event().wait(2.5)
 
 
+def await_grader() -> None:
+    """The child starts no process, hardly computes, and prints one line for each sample."""
+    program = f"import time\nfor _ in range({round(PAUSE_SECONDS / 2.5)}): time.sleep(2.5); print('right', flush=True)"
+    subprocess.run([sys.executable, "-c", program], check=True)
+
+
 def in_thread(action: Callable[[], object], rest_seconds: float = 0) -> None:
     """Leaves the main thread still."""
     thread = threading.Thread(target=repeat, args=[action, rest_seconds])
@@ -109,6 +116,7 @@ CASES: dict[str, Callable[[], object]] = {
     "writes": lambda: in_thread(lambda: (FOLDER / "data").write_bytes(bytes(30_000)), 0.1),
     "sends": send_data,
     "runs_tools": lambda: in_thread(lambda: subprocess.run("true", check=True), 3),
+    "awaits_grader": await_grader,
 }
 
 

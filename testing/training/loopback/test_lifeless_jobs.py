@@ -19,6 +19,7 @@ WORK = {
     "writes": "writes|disk",
     "sends": "network",
     "runs_tools": "starts processes",
+    "awaits_grader": "waits for one that works",
     "marked": "as busy",
 }
 DECLARED = ["raised_timeout", "only_sends_raised_timeout", "barrier_timeout"]

@@ -19,6 +19,8 @@ _NO_CHECKPOINT = ("save_for_", "saved_", "_log", "logger", "metric", "tensorboar
 _DEBUGGERS = ("/bdb.py", "/pydevd.py")
 # These poll for a file that only its holder removes. A holder that works shows its own signs of life.
 _LOCK_FILES = ("/file_baton.py", "/filelock/_api.py")
+# A thread that waits in these may get its result from another thread, which waits for a process.
+_RESULT_FILES = ("/multiprocessing/pool.py", "/concurrent/futures/_base.py", "/asyncio/base_events.py")
 # The default of gloo, Trainer, Lightning and DeepSpeed. That of NCCL is lower.
 _DEFAULT_TIMEOUT_MILLISECONDS = 1_800_000
 # The agent refuses a larger number.
@@ -66,7 +68,12 @@ class Signs:
         polled_at = calls[in_lock[-1] + 1 :] if in_lock else []
         if polled_at != self._polled_at:
             self._polled_at, self._polled_since = polled_at, now
-        self._facts = {"excuse": _excuse(calls), "pollsLock": bool(polled_at), "stack": _text(calls)}
+        self._facts = {
+            "excuse": _excuse(calls),
+            "pollsLock": bool(polled_at),
+            "awaitsThread": _awaits_thread(calls),
+            "stack": _text(calls),
+        }
 
 
 def activity(main_thread: MainThread) -> str:
@@ -90,6 +97,16 @@ def _excuse(calls: list[Call]) -> str:
     if any(code.co_filename.endswith(_DEBUGGERS) for code, _, _ in calls):
         return "debugger"
     return "save" if any(_saves(code) for code, _, _ in calls) else ""
+
+
+def _awaits_thread(calls: list[Call]) -> bool:
+    """A plain lock or event does not count, because a deadlock looks the same."""
+    for code, _, _ in calls:
+        if not code.co_filename.endswith(("/threading.py", "/selectors.py")):
+            return code.co_filename.endswith(_RESULT_FILES)
+        if code.co_name == "join":
+            return True
+    return False
 
 
 def _text(calls: list[Call]) -> str:

@@ -6,7 +6,7 @@ public enum LifeSign {
     MAIN_THREAD("the main thread of a rank moves"),
     SAVE("a rank is in a function whose name begins with save or upload"),
     DEBUGGER("a rank is in a debugger"),
-    NEW_PROCESS("a rank starts processes"),
+    NEW_PROCESS("a rank starts processes, or waits for one that works"),
     HELD_THREAD("a thread waits for a disk, a debugger or a processor"),
     NETWORK("its network moves more than 100 kB/s"),
     FILES("a process reads or writes more than 100 kB/s"),
