@@ -2,6 +2,7 @@ package errorrow
 
 import (
 	"cmp"
+	_ "embed"
 	"path"
 	"regexp"
 	"slices"
@@ -42,8 +43,13 @@ var memoryPhrases = append([]string{
 	"can't allocate memory",
 }, ncclLacksMemory...)
 
+// ncclLacksMemoryFile has one phrase of plain words on each line. tools/generate copies it for the agent and the operator.
+//
+//go:embed nccl_lacks_memory.txt
+var ncclLacksMemoryFile string
+
 // After a failed allocation, one of ncclLacksMemory takes the place of CUDA's "out of memory" as NCCL's last error.
-var ncclLacksMemory = []string{"Failed to CUDA calloc", "Failed to CUDA malloc", "Failed to CUDA host alloc", "Failed to malloc"}
+var ncclLacksMemory = strings.Split(strings.TrimSpace(ncclLacksMemoryFile), "\n")
 
 func lazily(pattern string) func() *regexp.Regexp {
 	return sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(pattern) })

@@ -18,7 +18,8 @@ public final class ErrorLines {
     private static final int COMPARED_LENGTH = 256;
 
     /** After a failed allocation, this warning takes the place of CUDA's "out of memory" as NCCL's last error. */
-    private static final String NCCL_LACKS_MEMORY = "Failed to (?:CUDA (?:calloc|malloc|host alloc)|malloc)";
+    private static final String NCCL_LACKS_MEMORY =
+            NcclPhrases.LACKS_MEMORY.strip().replace('\n', '|');
 
     /**
      * An exception, the message of an abort in C++, or the error of CUDA behind one of NCCL. With "Exception raised
