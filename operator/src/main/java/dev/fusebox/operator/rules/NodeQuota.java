@@ -9,6 +9,7 @@ import java.util.List;
  * How many nodes of one pool Fusebox may close to new pods as bad, and how many it may make the scheduler's last
  * choice. A job can make any node look bad, so one namespace gets neither the whole pool nor the whole quota.
  * A node that is alone of its kind may be closed, because an autoscaler adds another only for a pod without room.
+ * The cluster autoscaler must have the taint as a status taint for that, or it expects the taint on a new node too.
  *
  * @param poolSize the number of worker nodes with the same instance type and the same kinds of devices
  */

@@ -1,5 +1,6 @@
 package dev.fusebox.world.cluster;
 
+import dev.fusebox.operator.facts.NodeFact;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -22,6 +23,9 @@ public final class Scheduler {
 
     /** How long after a pod has found no room a new node is ready. */
     public OptionalDouble autoscalerSeconds = OptionalDouble.empty();
+
+    /** Whether the autoscaler has Fusebox's taint as a status taint, as the manual demands. */
+    public boolean autoscalerKnowsTaint = true;
 
     /** Whether each index has a local volume on its first node. */
     public boolean pinned;
@@ -64,7 +68,7 @@ public final class Scheduler {
                                 startOfAll.isPresent() ? orderForAllPods.applyAsInt(startOfAll.getAsInt(), node) : 0)
                         .thenComparingLong(node -> draw(index, earlier.size(), node)));
         found.ifPresent(earlier::add);
-        if (found.isEmpty() && !pinned && autoscalerSeconds.isPresent() && provisioning.add(index)) {
+        if (found.isEmpty() && !pinned && autoscalerSeconds.isPresent() && fitsTemplate() && provisioning.add(index)) {
             world.after(autoscalerSeconds.getAsDouble(), () -> {
                 world.log("the autoscaler adds a node");
                 world.nodes.add(new SimNode(world, "n" + world.nodes.size()));
@@ -72,6 +76,20 @@ public final class Scheduler {
             });
         }
         return found;
+    }
+
+    /**
+     * The cluster autoscaler adds a node only if the pod would fit its template. That is a copy of the pool's first ready
+     * node without a cordon, with all taints that the autoscaler does not know. Of those, this model has only Fusebox's.
+     */
+    private boolean fitsTemplate() {
+        return autoscalerKnowsTaint
+                || world.nodes.stream()
+                        .filter(node -> node.isReady() && world.api.has(node.path) && !node.isUnschedulable())
+                        .limit(1)
+                        .flatMap(SimNode::taints)
+                        .noneMatch(taint -> taint.path("key").asText().equals(NodeFact.TAINT)
+                                && taint.path("effect").asText().equals("NoSchedule"));
     }
 
     private long draw(int index, int generation, SimNode node) {
