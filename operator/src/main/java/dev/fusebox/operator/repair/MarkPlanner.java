@@ -1,6 +1,7 @@
 package dev.fusebox.operator.repair;
 
 import dev.fusebox.operator.facts.ConditionStatus;
+import dev.fusebox.operator.facts.DaemonSetUpdate;
 import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.facts.RemediationPolicy;
@@ -213,6 +214,7 @@ public final class MarkPlanner {
                     state.witness(lastMessageNanos(pod)),
                     new Peers(members.size(), (int) connected, (int) nodes),
                     fitsCap(group.spec(), pod, checkFails, members),
+                    DaemonSetUpdate.isAwaitedBy(pod, group.state().selected()),
                     grants);
         }
 

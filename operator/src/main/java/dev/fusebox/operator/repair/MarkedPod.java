@@ -206,7 +206,8 @@ final class MarkedPod {
 
     /** Returns an event if an obstacle that a user can remove, or should know of, has lasted and is new. */
     Optional<HealthEvent> obstacle(PodFact pod, Optional<Reason> byRules, long nowNanos) {
-        Optional<Reason> shown = byRules.filter(Set.of(Reason.NO_SECOND_WITNESS, Reason.TOO_MANY_MARKS)::contains)
+        Optional<Reason> shown = byRules.filter(
+                        Set.of(Reason.NO_SECOND_WITNESS, Reason.TOO_MANY_MARKS, Reason.ROLLOUT_WOULD_DELETE)::contains)
                 .or(() -> byWorker)
                 .filter(_ -> !marked && pod.isReadyByItself());
         blocked.update(shown.isPresent(), nowNanos);

@@ -16,6 +16,7 @@ import java.util.Set;
  * @param checkFails whether the pod's agent reports that its application, which has worked, has failed
  * @param witness what the operator has found by asking the pod itself
  * @param fitsCap whether maxUnhealthy allows this mark beside the group's other marks on live nodes
+ * @param awaitsUpdate whether the pod's DaemonSet has a pod of a newer template
  */
 public record MarkSituation(
         GroupSpec spec,
@@ -26,6 +27,7 @@ public record MarkSituation(
         Witness witness,
         Peers peers,
         boolean fitsCap,
+        boolean awaitsUpdate,
         Grants grants) {
     /** The result of asking the pod's agent over its stream, and of connecting to the pod's ports. */
     public enum Witness {
@@ -112,6 +114,8 @@ public record MarkSituation(
         found.add(
                 Reason.NO_SECOND_WITNESS,
                 witness == Witness.INCONCLUSIVE && !evidence.lease().isStale());
+        // A DaemonSet deletes an old pod as soon as it is unready, whatever maxUnavailable says.
+        found.add(Reason.ROLLOUT_WOULD_DELETE, awaitsUpdate);
     }
 
     /** Returns whether the answer of the pod itself can decide anything. */

@@ -11,6 +11,8 @@ public enum Reason {
     NO_SECOND_WITNESS(
             "the operator cannot confirm the pod's silence, so it waits for the node's Lease; let it reach the pods' ports"),
     TOO_MANY_MARKS("maxUnhealthy pods are out of their Services already, so this one stays in them"),
+    ROLLOUT_WOULD_DELETE(
+            "its DaemonSet is being updated, and would delete the silent pod once it is unready, so it stays in its Services"),
     LAST_ENDPOINT("the pod is the last ready endpoint of a Service, so it stays in its Services"),
     MODE_OBSERVE("the mode is Observe, so pods and nodes are left alone; set Enforce to repair them"),
     PAUSED("the group is paused; run kubectl fusebox resume to go on"),

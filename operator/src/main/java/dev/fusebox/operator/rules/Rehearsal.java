@@ -95,6 +95,7 @@ public record Rehearsal(
                 scene == Scene.LOST_NODE ? MarkSituation.Witness.SILENT : MarkSituation.Witness.ANSWERED,
                 new MarkSituation.Peers(otherNodes + 1, checkFails ? otherNodes + 1 : otherNodes, otherNodes + 1),
                 true,
+                false,
                 grants);
         return situation
                 .blockedBy()

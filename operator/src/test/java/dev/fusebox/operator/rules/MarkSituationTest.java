@@ -23,6 +23,7 @@ class MarkSituationTest {
     private Peers peers = new Peers(8, 5, 8);
     private boolean checkFails;
     private boolean fitsCap = true;
+    private boolean awaitsUpdate;
 
     MarkSituationTest() {
         scene.lease = Lease.FRESH;
@@ -40,6 +41,7 @@ class MarkSituationTest {
                 witness,
                 peers,
                 fitsCap,
+                awaitsUpdate,
                 facts.cluster().grants());
     }
 
@@ -142,6 +144,15 @@ class MarkSituationTest {
         assertThat(obstacle()).contains(Reason.NO_SECOND_WITNESS);
 
         scene.lease = Lease.HALF_EXPIRED;
+        assertThat(obstacle()).isEmpty();
+    }
+
+    @Test
+    void podThatItsDaemonSetHasYetToUpdateIsMarkedOnlyForItsCheck() {
+        awaitsUpdate = true;
+        assertThat(obstacle()).contains(Reason.ROLLOUT_WOULD_DELETE);
+
+        checkFails = true;
         assertThat(obstacle()).isEmpty();
     }
 

@@ -201,6 +201,20 @@ class MarkStoriesTest {
     }
 
     @Test
+    void daemonSetInAnUpdateKeepsAPodThatIsCutOffForAMoment() {
+        ServiceSpec spec = service(ServiceSpec.Kind.DAEMON_SET, 5, Budget.NONE, false, false);
+        ServiceFault cut = new ServiceFault(10, Kind.CUT_NODE, 4, 10);
+        try (Scene updated = new Scene(spec, true, new ServiceFault(0, Kind.ROLL_OUT, 0, 0), cut);
+                Scene atRest = new Scene(spec, true, cut)) {
+            updated.playUntil(25);
+            atRest.playUntil(25);
+
+            assertThat(updated.member(4).isDeleted()).as(updated::timeline).isFalse();
+            assertThat(atRest.marks()).as(atRest::timeline).isPositive();
+        }
+    }
+
+    @Test
     void primaryThatIsSlowAfterACutReturnsToItsService() {
         ServiceSpec spec = service(ServiceSpec.Kind.PARALLEL_STATEFUL_SET, 3, Budget.ONE_AT_A_TIME, false, true);
         try (Scene scene = new Scene(spec, true, new ServiceFault(0, Kind.CUT_NODE, 0, 12), slow(5, 0))) {

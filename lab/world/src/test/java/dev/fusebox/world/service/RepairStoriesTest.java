@@ -15,6 +15,7 @@ import dev.fusebox.world.service.model.Shape.Companion;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A repair is made only if it can help, and is then seen through. Each story has a StatefulSet of three. */
 class RepairStoriesTest {
@@ -120,9 +121,10 @@ class RepairStoriesTest {
         assertThat(Outcome.of(Story.draw(940364), _ -> {}).violations()).isEmpty();
     }
 
-    @Test
-    void daemonSetIsNotReadyUntilTheSuccessorOfItsFailedPodServes() {
-        assertThat(Outcome.of(Story.draw(900447), _ -> {}).violations()).isEmpty();
+    @ParameterizedTest
+    @ValueSource(ints = {900447, 950074})
+    void daemonSetIsNotReadyUntilTheSuccessorOfItsFailedPodServes(int seed) {
+        assertThat(Outcome.of(Story.draw(seed), _ -> {}).violations()).isEmpty();
     }
 
     @Test

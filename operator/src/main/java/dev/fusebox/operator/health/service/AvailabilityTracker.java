@@ -54,7 +54,7 @@ public final class AvailabilityTracker {
     /** The epoch of the newest incident that was caused by a pod; 0 for none. */
     private long lastIncident;
 
-    /** For how long the group has had fewer pods than {@link #size}, although no failed pod terminates. */
+    /** For how long the group has had fewer pods than {@link #size}, although none terminates. */
     private final Since smaller = new Since();
 
     /** The number of pods that the group should get back to after a failure; otherwise, the number that it has. */
@@ -146,7 +146,8 @@ public final class AvailabilityTracker {
         // The group should have the wanted replicas. When these are unknown, it should keep its earlier size until
         // a failed pod's replacement can have come. A StatefulSet also wants back each failed pod below its highest
         // live ordinal.
-        smaller.update(failedLeft.isEmpty() && selected.size() < size, now.nowNanos());
+        boolean terminates = now.pods().all().stream().anyMatch(pod -> isTerminating(pod, spec));
+        smaller.update(!terminates && selected.size() < size, now.nowNanos());
         boolean hasShrunk = smaller.hasLasted(REPLACEMENT_SECONDS, now.nowNanos());
         int before = size == 0 ? selected.size() + failedLeft.size() : size;
         int expected = Math.max(
@@ -213,8 +214,12 @@ public final class AvailabilityTracker {
                 .flatMap(incident -> incident.failedPods().stream())
                 .distinct()
                 .flatMap(uid -> Stream.ofNullable(pods.byUid().get(uid)))
-                .filter(pod -> pod.ending() && !pod.finished() && spec.selects(pod))
+                .filter(pod -> isTerminating(pod, spec))
                 .toList();
+    }
+
+    private static boolean isTerminating(PodFact pod, GroupSpec spec) {
+        return pod.ending() && !pod.finished() && spec.selects(pod);
     }
 
     /**

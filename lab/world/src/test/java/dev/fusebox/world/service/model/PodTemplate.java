@@ -42,6 +42,7 @@ final class PodTemplate {
                             .formatted(name, index, revisionName(revision));
             owner = owner("apps/v1", "StatefulSet", Service.NAME);
         } else if (service.spec.kind() == ServiceSpec.Kind.DAEMON_SET) {
+            ownLabels = ",'pod-template-generation':'" + revision + "'";
             owner = owner("apps/v1", "DaemonSet", Service.NAME);
         } else {
             ownLabels = ",'pod-template-hash':'" + hash(revision) + "'";
