@@ -2,6 +2,10 @@ package dev.fusebox.world;
 
 /** The causes for which tests are marked as {@link ExpectedFailures}. */
 public enum KnownFault {
+    /** Kubernetes shows a pod as unready until its killed agent's container has started again. */
+    KILLED_AGENT_MAKES_POD_UNREADY,
+    /** An unready pod's successor is ready on a node without a pod network, and the kubelet keeps undoing its mark. */
+    SUCCESSOR_HAS_NO_NETWORK,
     /** Under the profile training, the job restarts on a broken node, even if a health checker has closed it. */
     TRAINING_MOVES_NO_POD,
 

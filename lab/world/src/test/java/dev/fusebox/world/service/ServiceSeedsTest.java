@@ -2,8 +2,12 @@ package dev.fusebox.world.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.world.ExpectedFailures;
+import dev.fusebox.world.KnownFault;
 import dev.fusebox.world.service.referee.Violation;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,8 +58,12 @@ class ServiceSeedsTest {
 
     @Test
     @Tag("long")
-    void manyServicesBreakNoRule() {
-        assertThat(ServiceSeeds.run("10-299")).as("the failed seeds").isEmpty();
+    void manyServicesBreakNoRuleButForKnownFaults() {
+        List<Integer> failed = ServiceSeeds.run("10-299");
+
+        new ExpectedFailures<>(
+                        Map.of(68, KnownFault.SUCCESSOR_HAS_NO_NETWORK, 179, KnownFault.KILLED_AGENT_MAKES_POD_UNREADY))
+                .judge(IntStream.rangeClosed(10, 299).boxed().toList(), seed -> seed, seed -> !failed.contains(seed));
     }
 
     private static List<Violation> violationsOfBasicStory(int seed) {
