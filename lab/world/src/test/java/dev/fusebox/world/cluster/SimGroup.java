@@ -2,6 +2,7 @@ package dev.fusebox.world.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.fusebox.api.v1alpha1.FailureGroup;
 import dev.fusebox.operator.facts.DisruptionBudget;
 import dev.fusebox.operator.facts.RemediationPolicy;
@@ -118,6 +119,22 @@ public final class SimGroup {
         world.api.whenUp(() -> {
             world.api.model.end(path);
             create(lastSpec.toString());
+        });
+    }
+
+    /** Deletes the FailureGroup alone. After that time it is created again, with timeouts of a few seconds. */
+    public void deleteFor(double seconds) {
+        world.api.whenUp(() -> {
+            if (!world.api.has(path)) {
+                return;
+            }
+            ObjectNode spec = lastSpec.deepCopy();
+            spec.withObject("/detection")
+                    .put("suspicionTimeoutMilliseconds", 1_000)
+                    .put("unresponsiveTimeoutMilliseconds", 3_000);
+            world.log("the group " + name + " is deleted");
+            world.api.model.end(path);
+            world.after(seconds, () -> create(spec.toString()));
         });
     }
 

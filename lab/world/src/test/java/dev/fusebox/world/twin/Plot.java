@@ -9,6 +9,15 @@ import java.util.SplittableRandom;
 
 /** All that both sides of a seed share. Pod i begins on node i. */
 record Plot(int seed, Manifest manifest, int pods, Cluster cluster, Code code, List<Event> events) {
+    private static final List<TwinFault> ADDED = List.of(
+            TwinFault.AGENT_PORT_BLOCKED,
+            TwinFault.ALL_AGENT_PORTS_BLOCKED,
+            TwinFault.GROUP_DELETED,
+            TwinFault.GROUP_DELETED);
+
+    private static final List<TwinFault> CUTS = List.of(
+            TwinFault.POD_CUT_OFF, TwinFault.TWO_PODS_CUT_OFF, TwinFault.NODE_CUT_OFF, TwinFault.NODE_CUT_OFF_BRIEFLY);
+
     /**
      * The cluster.
      *
@@ -76,15 +85,37 @@ record Plot(int seed, Manifest manifest, int pods, Cluster cluster, Code code, L
 
     /**
      * Returns the seed's plot if it has a fault of an agent or the operator. An agent's fault may then hit all pods, or
-     * return.
+     * return. One in eight of the other seeds gains blocked ports or a deleted group.
      */
     static Optional<Plot> withFaultOfFusebox(int seed) {
         Plot plot = draw(seed);
         SplittableRandom random = new SplittableRandom(seed).split();
         List<Event> events =
                 plot.events.stream().map(event -> widen(random, event)).toList();
-        return Optional.of(new Plot(seed, plot.manifest, plot.pods, plot.cluster, plot.code, events))
-                .filter(_ -> events.stream().anyMatch(event -> event.fault.isOfFusebox()));
+        if (events.stream().anyMatch(event -> event.fault.isOfFusebox())) {
+            return Optional.of(plot.with(events));
+        }
+        SplittableRandom added = random.split();
+        return added.nextInt(8) == 0 ? Optional.of(plot.with(plot.withAddedFault(added))) : Optional.empty();
+    }
+
+    /** The added fault comes alone, or near the seed's first fault. A deletion may also come during a cut. */
+    private List<Event> withAddedFault(SplittableRandom random) {
+        TwinFault fault = pick(random, ADDED);
+        int index = random.nextInt(pods);
+        int seconds = length(random, fault);
+        int delay = random.nextInt(pick(random, List.of(2, 20, 60)));
+        Event first = events.getFirst();
+        return switch (random.nextInt(fault == TwinFault.GROUP_DELETED ? 5 : 3)) {
+            case 0 -> List.of(new Event(fault, index, 0, seconds));
+            case 1 -> List.of(new Event(fault, index, 0, seconds), new Event(first.fault, first.index, delay, first.seconds));
+            case 2 -> List.of(first, new Event(fault, index, delay, seconds));
+            default -> List.of(new Event(pick(random, CUTS), index, 0, first.seconds), new Event(fault, index, delay, seconds));
+        };
+    }
+
+    private Plot with(List<Event> others) {
+        return new Plot(seed, manifest, pods, cluster, code, others);
     }
 
     private static Event widen(SplittableRandom random, Event event) {

@@ -1,7 +1,6 @@
 package dev.fusebox.world.twin;
 
 import dev.fusebox.world.cluster.Crash;
-import dev.fusebox.world.cluster.Excuses;
 import dev.fusebox.world.cluster.NodeDefect;
 import dev.fusebox.world.cluster.SimNode;
 import dev.fusebox.world.cluster.SimPod;
@@ -11,6 +10,7 @@ import dev.fusebox.world.fault.PodFrozen;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -66,14 +66,18 @@ enum TwinFault {
     BUG_IN_ALL_RANKS,
     LEADER_LOST,
     OPERATORS_DOWN,
-    API_SERVER_DOWN;
+    API_SERVER_DOWN,
+    AGENT_PORT_BLOCKED,
+    ALL_AGENT_PORTS_BLOCKED,
+    GROUP_DELETED;
 
     /** The faults that every plot draws from. Only {@link Plot#withFaultOfFusebox} adds the others. */
     static final List<TwinFault> DRAWN = Stream.of(values())
             .filter(fault -> fault.compareTo(ALL_AGENTS_STOPPED) < 0 || fault.compareTo(ALL_AGENTS_KILLED_THRICE) > 0)
+            .filter(fault -> fault.compareTo(API_SERVER_DOWN) <= 0)
             .toList();
 
-    /** Returns whether the fault hits only agents or the operator, so that the twin does not have it. */
+    /** Returns whether the fault hits only agents, the operator or the group, so that the twin does not have it. */
     boolean isOfFusebox() {
         return switch (this) {
             case AGENT_STOPPED,
@@ -84,7 +88,10 @@ enum TwinFault {
                     OPERATOR_LOST,
                     NODE_WITHOUT_OPERATOR,
                     LEADER_LOST,
-                    OPERATORS_DOWN -> true;
+                    OPERATORS_DOWN,
+                    AGENT_PORT_BLOCKED,
+                    ALL_AGENT_PORTS_BLOCKED,
+                    GROUP_DELETED -> true;
             default -> false;
         };
     }
@@ -106,14 +113,17 @@ enum TwinFault {
                     OUTAGE_OF_ONE_RANK,
                     LEADER_LOST,
                     OPERATORS_DOWN,
-                    API_SERVER_DOWN -> true;
+                    API_SERVER_DOWN,
+                    AGENT_PORT_BLOCKED,
+                    ALL_AGENT_PORTS_BLOCKED,
+                    GROUP_DELETED -> true;
             default -> false;
         };
     }
 
     /** Returns whether the fault can last for most of an hour. */
     boolean mayBeLong() {
-        return this == FLAKY_GPU || this == STORAGE_OUTAGE || this == OPERATORS_DOWN;
+        return this == FLAKY_GPU || this == STORAGE_OUTAGE || this == OPERATORS_DOWN || this == ALL_AGENT_PORTS_BLOCKED;
     }
 
     /** Returns whether the ranks stand still, which only their probes show. */
@@ -155,7 +165,7 @@ enum TwinFault {
             case HANG -> side.program.pause(Integer.MAX_VALUE);
             case SILENT_PAUSE -> {
                 side.program.pause(seconds);
-                side.excuses.ifPresent(Excuses::onSilentPause);
+                side.excuses.ifPresent(excuses -> excuses.onSilentPause(seconds));
             }
             case AGENT_STOPPED -> new AgentStopped().inject(side.world, pod, seconds);
             case ALL_AGENTS_STOPPED ->
@@ -246,12 +256,30 @@ enum TwinFault {
                 side.program.alwaysCrash(pod -> this == BUG_IN_ALL_RANKS || pod.index() == index, Crash.EXCEPTION);
             }
             case OPERATORS_DOWN -> world.operators.loseAll(seconds);
+            case AGENT_PORT_BLOCKED -> blockAgentPorts(side, pod -> pod.index() == index, seconds);
+            case ALL_AGENT_PORTS_BLOCKED -> blockAgentPorts(side, _ -> true, seconds);
+            case GROUP_DELETED -> side.job.ifPresent(job -> job.group.deleteFor(seconds));
             case LEADER_LOST -> world.operators.leader().ifPresent(leader -> leader.lose(seconds));
             default -> {
                 world.api.setUp(false);
                 world.after(seconds, () -> world.api.setUp(true));
             }
         }
+    }
+
+    /** A NetworkPolicy selects pods by their labels, so it blocks their successors too. */
+    private static void blockAgentPorts(Side side, Predicate<SimPod> selected, int seconds) {
+        Consumer<SimPod> block = pod -> {
+            if (selected.test(pod)) {
+                pod.setAgentPortBlocked(true);
+            }
+        };
+        side.world.nodes.forEach(node -> node.pods().forEach(block));
+        side.workload.onScheduled.add(block);
+        side.world.after(seconds, () -> {
+            side.workload.onScheduled.remove(block);
+            side.world.nodes.forEach(node -> node.pods().forEach(pod -> pod.setAgentPortBlocked(false)));
+        });
     }
 
     private static void forAllPodsOn(Side side, SimNode node, Consumer<SimPod> hit) {

@@ -91,6 +91,12 @@ class TwinSeedsTest {
         assertThat(skipping.actions()).isEqualTo(whole.actions());
     }
 
+    private static long count(List<Comparison> all, Comparison.Verdict verdict, int lostSecondsMore) {
+        return all.stream()
+                .filter(one -> one.verdict() == verdict && one.lostSeconds() - one.twinsLostSeconds() > lostSecondsMore)
+                .count();
+    }
+
     private static void print(String profile, List<Comparison> all) {
         all.stream().filter(one -> !one.passes()).forEach(System.out::println);
         System.out.println(all.size() + " seeds under " + profile + ": "
@@ -105,6 +111,9 @@ class TwinSeedsTest {
         Causes.print(all.stream()
                 .filter(one -> !one.passes())
                 .map(one -> one.plot().events().stream().map(Plot.Event::fault).toList()));
+        System.out.printf(
+                "passed, but: %d alike are over a minute later; %d that neither completes lose over ten minutes more%n",
+                count(all, Comparison.Verdict.ALIKE, 60), count(all, Comparison.Verdict.NEITHER_COMPLETES, 600));
         int[] later = all.stream()
                 .flatMapToInt(one -> one.laterSeconds().stream())
                 .sorted()
