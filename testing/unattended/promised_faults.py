@@ -1,4 +1,4 @@
-"""The six faults of the README under the profile `unattended`, and the emergency stop.
+"""The six faults of the README under the profile `unattended`, the emergency stop, and faults of Fusebox itself.
 
 All cases use nodes 2 to 4. A second failure on one of them would close it, so each is hit by only one case. Nodes 5
 and 6 belong to the faults in a row. test_promises.py explains the yield.
@@ -12,6 +12,7 @@ from pathlib import Path
 import lasting_faults as faults
 from driver.host import send
 from driver.leaks import places_with
+from driver.manifests import true_condition
 from mixed_faults import SEVEN, MixedFaults
 from printed_page import Page
 from stepless_job import STATIC, SteplessJob
@@ -78,6 +79,22 @@ def emergency_stop(bed: Testbed, _: Path) -> Iterator[None]:
             page.run("kubectl fusebox resume --all")
             _assert_told_and_recovered(bed, job, pod, "the emergency stop ends", resumed)
             assert (job.removed_pods(), jobset_restarts(job.driver)) == ([pod], 0)
+
+
+def deleted_group(bed: Testbed, _: Path) -> Iterator[None]:
+    """The label's new group adopts the epoch, and no program notices."""
+    with bed.running("deleted-group", Workload("JobSet", SOUND[:2])) as (job,):
+        yield
+        old = job.driver.group()["metadata"]
+        job.driver.kubectl("delete", "failuregroup", old["name"])
+
+        def is_adopted() -> bool:
+            new = [group for group in job.driver.groups() if group["metadata"]["uid"] != old["uid"]]
+            return any(true_condition(group, "FuseIntact") for group in new)
+
+        job.until("an intact new group", is_adopted)
+        job.until_steps(max(line.value for line in job.events(job.epoch) if line.what == "step") + 5)
+        assert (job.driver.status()["epoch"], job.driver.incidents(), job.removed_pods()) == (job.epoch, [], [])
 
 
 def _assert_told_and_recovered(bed: Testbed, job: UnattendedJob, failed: str, fault: str, began: float) -> None:

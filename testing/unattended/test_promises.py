@@ -23,6 +23,7 @@ CASES = [
     double_faults.no_rank_twice_on_a_deleted_node,
     double_faults.no_rank_twice_with_a_stalled_agent,
     promised_faults.killed_rank,
+    promised_faults.deleted_group,
 ]
 
 

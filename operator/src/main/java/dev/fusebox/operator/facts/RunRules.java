@@ -1,5 +1,6 @@
 package dev.fusebox.operator.facts;
 
+import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 
@@ -15,6 +16,7 @@ import java.util.Set;
  * @param failsAlone whether the workload lets the other pods finish after this one has failed for good
  * @param fatalCodes the exit codes after which the workload wants no retry
  * @param recreatesAllPods whether the controller answers a failure of this pod with new pods for all members
+ * @param workloadBegan when the workload was created or last resumed; empty if it is unknown
  */
 public record RunRules(
         Optional<NoGroup> noGroup,
@@ -27,7 +29,8 @@ public record RunRules(
         boolean failsAlone,
         Set<Integer> fatalCodes,
         boolean recreatesAllPods,
-        NewPodRules newPod) {
+        NewPodRules newPod,
+        Optional<Instant> workloadBegan) {
     /** What the owner of a workload that {@link #forbidsRetry} can do. */
     public static final String HOW_TO_GET_RESTARTS =
             "If the program resumes, allow retries, or add --restarts=3 to fusebox.dev/run-options.";
@@ -44,7 +47,8 @@ public record RunRules(
             false,
             Set.of(),
             false,
-            NewPodRules.UNKNOWN);
+            NewPodRules.UNKNOWN,
+            Optional.empty());
 
     /**
      * Why a pod gets no group.
@@ -62,7 +66,18 @@ public record RunRules(
     public static RunRules ofRecreatedPod(NewPodRules.Placement placement) {
         NewPodRules newPod = new NewPodRules(Long.MAX_VALUE, Long.MAX_VALUE, false, placement, 0, false);
         return new RunRules(
-                Optional.empty(), 0, WorkloadState.UNKNOWN, false, false, false, false, false, Set.of(), true, newPod);
+                Optional.empty(),
+                0,
+                WorkloadState.UNKNOWN,
+                false,
+                false,
+                false,
+                false,
+                false,
+                Set.of(),
+                true,
+                newPod,
+                Optional.empty());
     }
 
     public RunRules with(Optional<NoGroup> reason) {
@@ -77,6 +92,7 @@ public record RunRules(
                 failsAlone,
                 fatalCodes,
                 recreatesAllPods,
-                newPod);
+                newPod,
+                workloadBegan);
     }
 }

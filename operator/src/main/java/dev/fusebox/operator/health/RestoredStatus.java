@@ -53,6 +53,11 @@ public record RestoredStatus(
 
     /** Returns a status that has only an epoch and its state, and no record of any failure. */
     public static RestoredStatus of(EpochState life) {
-        return new RestoredStatus(life, List.of(), List.of(), TimeLost.NONE, false, Optional.empty(), Attempts.EMPTY);
+        return of(life, Optional.empty());
+    }
+
+    /** Returns such a status with the fence's record. */
+    public static RestoredStatus of(EpochState life, Optional<StoredFence> fence) {
+        return new RestoredStatus(life, List.of(), List.of(), TimeLost.NONE, false, fence, Attempts.EMPTY);
     }
 }

@@ -11,6 +11,7 @@ import dev.fusebox.operator.health.model.BoundedMap;
 import dev.fusebox.operator.health.model.EpochState;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.Index;
+import dev.fusebox.operator.health.model.PodUids;
 import dev.fusebox.proto.v1.AgentHello;
 import dev.fusebox.proto.v1.GroupRemoved;
 import java.util.ArrayList;
@@ -60,6 +61,7 @@ final class ManagedGroups {
     /** By the UID of a group. They can arrive before the group does, and are read again only after a change. */
     private final Map<String, HubInput.ReplicasRead> wantedReplicas = new BoundedMap<>(MAX_FLOORS);
 
+    private final DeletedJobs deletedJobs = new DeletedJobs();
     private final AgentStates agentStates;
     private final ClusterFacts facts;
     private boolean crowded;
@@ -82,13 +84,19 @@ final class ManagedGroups {
         return groups.values();
     }
 
-    /** Adds or updates a group. Returns the dismissals for members of a deleted group of the same name. */
+    /** Adds or updates a group. Returns the dismissals for members of deleted groups whose place it takes. */
     List<AgentPush> put(GroupSpec spec, RestoredStatus stored, long nowNanos) {
-        List<AgentPush> dismissals = get(spec.key(), spec.uid()).isPresent() ? List.of() : remove(spec.key());
+        boolean isNew = get(spec.key(), spec.uid()).isEmpty();
+        List<AgentPush> dismissals = new ArrayList<>(isNew ? remove(spec.key()) : List.of());
         ManagedGroup group = groups.computeIfAbsent(spec.key(), key -> {
             long floor = floors.getOrDefault(key, 0L);
-            RestoredStatus from =
-                    floor > stored.life().epoch() ? RestoredStatus.of(new EpochState(floor, Fuse.NONE)) : stored;
+            RestoredStatus from = deletedJobs
+                    .inheritance(key)
+                    .filter(_ -> stored.life().epoch() == 0)
+                    .orElse(
+                            floor > stored.life().epoch()
+                                    ? RestoredStatus.of(new EpochState(floor, Fuse.NONE))
+                                    : stored);
             return new ManagedGroup(spec, from, facts.podsIn(spec.namespace()), agentStates, nowNanos);
         });
         if (!group.controller().storedSpec().equals(spec)) {
@@ -97,6 +105,28 @@ final class ManagedGroups {
         byNamespace.add(spec.namespace(), group);
         group.podUids().forEach(uid -> byPod.add(uid, group));
         dirty.add(group);
+        if (isNew) {
+            dismissals.addAll(takeOverPods(group));
+        }
+        return dismissals;
+    }
+
+    /**
+     * Gives a new group the pods of deleted ones. When it has the same name, the pods that it selects keep their
+     * commands. All other pods are dismissed, because no group could ever restart the commands of their old epoch.
+     */
+    private List<AgentPush> takeOverPods(ManagedGroup group) {
+        String key = group.spec().key();
+        Set<String> pods = group.podUids();
+        List<AgentPush> dismissals = new ArrayList<>(deletedJobs.release(key));
+        dismissals.removeIf(push -> pods.contains(push.uid()));
+        if (deletedJobs.inheritance(key).isPresent()) {
+            pods.forEach(uid -> deletedGroupByPod.remove(uid, key));
+        }
+        for (String other : deletedJobs.having(pods)) {
+            dismissals.addAll(deletedJobs.release(other));
+            retire(other, 0);
+        }
         return dismissals;
     }
 
@@ -115,7 +145,7 @@ final class ManagedGroups {
         }
     }
 
-    /** Removes the group and returns the dismissals to send. */
+    /** Removes the group and returns the dismissals to send. A job gets none, so that its commands run on. */
     List<AgentPush> remove(String key) {
         ManagedGroup group = groups.remove(key);
         if (group == null) {
@@ -126,18 +156,42 @@ final class ManagedGroups {
         dirtyAtTick.remove(group);
         byNamespace.remove(group.spec().namespace(), group);
         group.podUids().forEach(uid -> byPod.remove(uid, group));
-        floors.put(key, Math.max(group.controller().epoch(), agentStates.forgetGroup(key)));
-        deleted.add(key);
-        if (floors.size() > MAX_FLOORS) {
-            floors.remove(floors.keySet().iterator().next());
-            deleted.retainAll(floors.keySet());
-        }
         List<AgentPush> dismissals = group.controller().removed();
         dismissals.stream()
                 .map(AgentPush::uid)
                 .filter(uid -> facts.pod(uid).isPresent())
                 .forEach(uid -> deletedGroupByPod.put(uid, key));
-        return dismissals;
+        List<PodFact> pods = group.pods(facts);
+        if (!commandsOutlive(key, pods)) {
+            retire(key, group.controller().epoch());
+            return dismissals;
+        }
+        Set<String> uids = PodUids.uids(pods);
+        deleted.remove(key);
+        deletedJobs.add(group, uids, dismissals);
+        return dismissals.stream().filter(push -> !uids.contains(push.uid())).toList();
+    }
+
+    /** When another group selects the pods too, their commands must end, so that they can start again in that one. */
+    private boolean commandsOutlive(String key, List<PodFact> pods) {
+        List<PodFact> supervised = pods.stream()
+                .filter(pod ->
+                        !pod.finished() && agentStates.supervisors(pod.uid()).supervise(pod, key))
+                .toList();
+        return !supervised.isEmpty()
+                && supervised.stream()
+                        .noneMatch(pod -> of(pod.uid()).stream()
+                                .anyMatch(other -> other.spec().selects(pod)));
+    }
+
+    /** Forgets the reports about a group whose agents are dismissed, and keeps its last epoch from being used again. */
+    private void retire(String key, long epoch) {
+        floors.put(key, Math.max(Math.max(epoch, deletedJobs.forgetEpoch(key)), agentStates.forgetGroup(key)));
+        deleted.add(key);
+        if (floors.size() > MAX_FLOORS) {
+            floors.remove(floors.keySet().iterator().next());
+            deleted.retainAll(floors.keySet());
+        }
     }
 
     /** Returns the dismissals for an agent that was detached when groups in its hello were deleted. */
@@ -155,6 +209,7 @@ final class ManagedGroups {
         groups.clear();
         deleted.clear();
         deletedGroupByPod.clear();
+        deletedJobs.clear();
         byNamespace.clear();
         byPod.clear();
         dirtyAtTick.clear();
@@ -223,8 +278,11 @@ final class ManagedGroups {
             group.wave().podChanged();
             deferOrMarkDirty(group, uid, hasEnded(pod));
         }
+        deletedJobs.podGone(uid);
         String deletedGroup = deletedGroupByPod.remove(uid);
-        return deletedGroup == null ? List.of() : Dismissals.podGone(uid, deletedGroup);
+        return deletedGroup == null
+                ? List.of()
+                : Dismissals.podGone(uid, deletedGroup, agentStates.epochOf(uid, deletedGroup));
     }
 
     private void deferOrMarkDirty(ManagedGroup group, String uid, boolean mayWait) {

@@ -121,13 +121,17 @@ final class RunAdvisor {
         }
     }
 
-    /** Advises the commands without a group. A follower knows no groups, and advises none. */
+    /**
+     * Advises the commands without a group. A follower knows no groups, and advises none. When a command has outlived its
+     * group, it keeps its advice for as long as it runs.
+     */
     void tick(boolean leading, long nowNanos) {
         Map<String, Integer> waiting = new HashMap<>();
         wrapped.stream()
                 .filter(uid -> leading)
                 .flatMap(uid -> facts.pod(uid).stream())
                 .filter(pod -> pod.live()
+                        && !agentStates.supervisors(pod.uid()).isAnyRunning()
                         && groups.of(pod.uid()).stream()
                                 .noneMatch(group -> group.spec().selects(pod)))
                 .forEach(pod -> {

@@ -5,6 +5,8 @@ import dev.fusebox.operator.facts.NewPodRules;
 import dev.fusebox.operator.facts.Owner;
 import dev.fusebox.operator.facts.RunRules;
 import dev.fusebox.operator.facts.RunRules.NoGroup;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -17,7 +19,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Turns a workload into the {@link RunRules} of its wrapped commands, or of a replica without any. Pure. */
-record RulePlanner(Workload workload, NamespaceView view, WorkloadAdapter adapter, Membership membership) {
+record RulePlanner(
+        Workload workload, NamespaceView view, WorkloadAdapter adapter, Membership membership, JsonNode object) {
     static final String NEED_RANKS =
             " The commands keep waiting, because they get their ranks from Fusebox. If they need none, set fusebox.dev/run to plain.";
 
@@ -126,7 +129,31 @@ record RulePlanner(Workload workload, NamespaceView view, WorkloadAdapter adapte
                         adapter.hasSpareRestart(role),
                         placement(adapter.roleSpec(role)),
                         delaySeconds,
-                        delaySeconds > 0 && adapter.sharesDelay(role)));
+                        delaySeconds > 0 && adapter.sharesDelay(role)),
+                began());
+    }
+
+    /**
+     * Returns when the workload was created, or last resumed, because a job that has waited in a queue had no pods
+     * until then. A LeaderWorkerSet's age says nothing about a replica, which may have just been added.
+     */
+    private Optional<Instant> began() {
+        Stream<JsonNode> resumed = object.at("/status/conditions")
+                .valueStream()
+                .filter(condition -> condition.path("type").asText().equals("Suspended"))
+                .map(condition -> condition.path("lastTransitionTime"));
+        return Stream.concat(Stream.of(object.at("/metadata/creationTimestamp")), resumed)
+                .filter(_ -> workload.key().kind() != WorkloadKind.LEADER_WORKER_SET)
+                .flatMap(time -> instant(time.asText()).stream())
+                .max(Comparator.naturalOrder());
+    }
+
+    private static Optional<Instant> instant(String text) {
+        try {
+            return Optional.of(Instant.parse(text));
+        } catch (DateTimeParseException absent) {
+            return Optional.empty();
+        }
     }
 
     private static NewPodRules.Placement placement(JsonNode roleSpec) {

@@ -41,7 +41,7 @@ public final class WorkloadPlanner {
         this.owner = workload.owner(object.at("/metadata/uid").asText());
         this.adapter = workload.key().kind().adapter(object);
         this.membership = adapter.membership(workload);
-        this.rules = new RulePlanner(workload, view, adapter, membership);
+        this.rules = new RulePlanner(workload, view, adapter, membership, object);
         this.members = view.selectedBy(membership.selector()).stream()
                 .filter(pod -> !pod.ending())
                 .sorted(Comparator.comparing(WorkloadPod::name))

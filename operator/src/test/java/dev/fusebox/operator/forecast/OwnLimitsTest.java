@@ -28,7 +28,18 @@ class OwnLimitsTest {
         NewPodRules newPod =
                 new NewPodRules(Long.MAX_VALUE, failuresLeft, false, NewPodRules.Placement.FREE, delaySeconds, shared);
         RunRules rules = new RunRules(
-                Optional.empty(), 3, WorkloadState.RUNNING, false, false, false, false, false, Set.of(), false, newPod);
+                Optional.empty(),
+                3,
+                WorkloadState.RUNNING,
+                false,
+                false,
+                false,
+                false,
+                false,
+                Set.of(),
+                false,
+                newPod,
+                Optional.empty());
         Optional<WrappedCommand> wrapped =
                 Optional.of(new WrappedCommand("train", Optional.of(new RankReport(true, false)), true));
         job.lastPod(pod -> pod.command(new CommandFact(
@@ -54,7 +65,8 @@ class OwnLimitsTest {
                 false,
                 Set.of(),
                 false,
-                NewPodRules.UNKNOWN);
+                NewPodRules.UNKNOWN,
+                Optional.empty());
         SupervisorReport.Builder report = SupervisorReport.newBuilder()
                 .setFailureLimit(failureLimit)
                 .setOptions(job.options.setNeedsRank(true).setRestarts(failureLimit != 1));

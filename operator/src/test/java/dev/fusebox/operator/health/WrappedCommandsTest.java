@@ -66,7 +66,8 @@ class WrappedCommandsTest extends SupervisedGroupFixture {
                 failsAlone,
                 fatalCodes,
                 false,
-                newPod);
+                newPod,
+                Optional.empty());
         Optional<WrappedCommand> wrapped =
                 Optional.of(new WrappedCommand("app", Optional.of(new RankReport(needsRanks, false)), true));
         for (int number : numbers) {

@@ -99,11 +99,10 @@ public final class Excuses {
                 && job.group.pods().stream()
                         .noneMatch(pod -> pod.hasStarted() && !pod.reachesOperator() && !pod.isCutOffOrFrozen());
         long fenced = world.pods.stream()
-                .filter(pod ->
-                        hasRunLastEpoch(pod)
-                                && !pod.reachesOperator()
-                                && pod.isCutOffOrFrozen()
-                                && (pod.agent().isPresent() || !pod.node.reachesApi()))
+                .filter(pod -> hasRunLastEpoch(pod)
+                        && !pod.reachesOperator()
+                        && pod.isCutOffOrFrozen()
+                        && (pod.agent().isPresent() || !pod.node.reachesApi()))
                 .filter(pod ->
                         silentSeconds.merge(pod, 1, Integer::sum) <= FENCE_SECONDS + job.job.settings.graceSeconds())
                 .count();

@@ -157,7 +157,11 @@ record Comparison(
                 twin.lostSeconds(),
                 excuse,
                 ours.world.referee.actions(),
-                Stream.concat(ours.job.orElseThrow().violations().stream(), forbiddenRestart(plot, ours, twin).stream())
+                Stream.of(
+                                ours.job.orElseThrow().violations().stream(),
+                                forbiddenRestart(plot, ours, twin).stream(),
+                                restartForADeletion(plot, ours).stream())
+                        .flatMap(found -> found)
                         .toList());
     }
 
@@ -167,6 +171,12 @@ record Comparison(
         return Optional.of("the program has started " + ours.program.starts()
                         + " times, although its workload allows no retry")
                 .filter(_ -> !plot.manifest().allowsRetry() && ours.program.starts() > allowed);
+    }
+
+    private static Optional<String> restartForADeletion(Plot plot, Side ours) {
+        return Optional.of("the deletion of its group has ended the program")
+                .filter(_ -> plot.events().stream().allMatch(event -> event.fault() == TwinFault.GROUP_DELETED)
+                        && ours.program.starts() > 1);
     }
 
     /** Returns how much longer a run goes on, so that a recovery can take all its steps. */

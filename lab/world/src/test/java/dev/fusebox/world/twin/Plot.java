@@ -108,9 +108,13 @@ record Plot(int seed, Manifest manifest, int pods, Cluster cluster, Code code, L
         Event first = events.getFirst();
         return switch (random.nextInt(fault == TwinFault.GROUP_DELETED ? 5 : 3)) {
             case 0 -> List.of(new Event(fault, index, 0, seconds));
-            case 1 -> List.of(new Event(fault, index, 0, seconds), new Event(first.fault, first.index, delay, first.seconds));
+            case 1 ->
+                List.of(new Event(fault, index, 0, seconds), new Event(first.fault, first.index, delay, first.seconds));
             case 2 -> List.of(first, new Event(fault, index, delay, seconds));
-            default -> List.of(new Event(pick(random, CUTS), index, 0, first.seconds), new Event(fault, index, delay, seconds));
+            default ->
+                List.of(
+                        new Event(pick(random, CUTS), index, 0, first.seconds),
+                        new Event(fault, index, delay, seconds));
         };
     }
 

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tells a pod's agent that it is no longer in a group, because the pod terminates or has ended, the selector no longer
- * matches it, or the group was deleted. Agents watch their peers without the operator, so an agent keeps a group until
+ * matches it, or a group without commands was deleted. Agents watch their peers without the operator, so an agent keeps a group until
  * it gets this message, a dismissal.
  *
  * <p>The class tracks every agent that may still hold the group, from any of the group's epochs. When a dismissed agent
@@ -132,11 +132,17 @@ public final class Dismissals {
         return spec.selects(pod) ? PodState.SELECTED : PodState.NOT_SELECTED;
     }
 
-    /** Returns the messages that tell a former member of the group that its pod is gone. */
-    public static List<AgentPush> podGone(String uid, String group) {
-        // The agent is in no epoch of the group any more, so any number does.
-        GroupEpoch any = GroupEpoch.newBuilder().setGroup(group).setEpoch(1).build();
-        OperatorMessage fact = PodEnd.of(uid, null).facts().getFirst().message(any);
+    /**
+     * Returns the messages that tell a member of a deleted group that its pod is gone.
+     *
+     * @param epoch the one that its agent reports; 0 if it is in none any more, so that any number does
+     */
+    public static List<AgentPush> podGone(String uid, String group, long epoch) {
+        GroupEpoch last = GroupEpoch.newBuilder()
+                .setGroup(group)
+                .setEpoch(Math.max(1, epoch))
+                .build();
+        OperatorMessage fact = PodEnd.of(uid, null).facts().getFirst().message(last);
         return List.of(new AgentPush(uid, fact), AgentPush.dismissal(uid, group, Reason.REASON_UNSPECIFIED));
     }
 }

@@ -82,6 +82,11 @@ public record ReportedSupervisors(
         return current && of(group).anyMatch(report -> state(report) == Supervisor.RUNNING);
     }
 
+    /** Returns whether the agent's current process says that a command of any group runs. */
+    public boolean isAnyRunning() {
+        return current && reports.stream().anyMatch(report -> state(report) == Supervisor.RUNNING);
+    }
+
     /**
      * Returns whether the pod's command runs under {@code fusebox-run}. When a script calls {@code fusebox-run}, the
      * pod's spec does not show it, so a report counts too, unless {@code fusebox-run} has since left the command to run

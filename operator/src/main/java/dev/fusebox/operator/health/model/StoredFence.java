@@ -3,6 +3,7 @@ package dev.fusebox.operator.health.model;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.HashSet;
 import java.util.Set;
 import java.util.UUID;
 
@@ -30,6 +31,13 @@ public record StoredFence(
 
     /** A group with more pods stores no record. A new leader then waits as if one of the pods were missing. */
     public static final int MAX_PODS = 2_000;
+
+    /** Returns a record that also lists that UID. */
+    public StoredFence with(String uid) {
+        Set<String> all = new HashSet<>(pods);
+        all.add(hash(uid));
+        return new StoredFence(epoch, all, fenceMilliseconds, gracePeriodSeconds, hardLeaseMilliseconds);
+    }
 
     /** Returns the beginning of the UID's MD5, in Base64 for URLs. */
     public static String hash(String uid) {

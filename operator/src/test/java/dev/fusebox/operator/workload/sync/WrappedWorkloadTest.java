@@ -9,6 +9,7 @@ import dev.fusebox.operator.facts.WorkloadState;
 import dev.fusebox.operator.kubernetes.readers.SpecReader;
 import dev.fusebox.operator.workload.ExistingGroup;
 import dev.fusebox.proto.v1.Detection;
+import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,6 +34,19 @@ class WrappedWorkloadTest {
         ml.run(1);
         assertThat(ml.stepsAside("train-0")).isTrue();
         assertThat(ml.warning()).contains("run as without the labels");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Suspended, 2026-01-02T00:00:00Z", "FailureTarget, 2026-01-01T00:00:00Z"})
+    void workloadBeginsWhenItIsCreatedOrLastResumed(String condition, Instant began) {
+        workloads.train(TRAINING);
+        ml.edit("jobs", "train", """
+                metadata: {creationTimestamp: '2026-01-01T00:00:00Z'}
+                status: {conditions: [{type: %s, status: 'False', lastTransitionTime: '2026-01-02T00:00:00Z'}]}
+                """.formatted(condition));
+        wrap();
+        ml.run(5);
+        assertThat(ml.rules("train-0").workloadBegan()).contains(began);
     }
 
     @Test

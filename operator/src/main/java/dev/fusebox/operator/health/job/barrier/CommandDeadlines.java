@@ -206,7 +206,7 @@ public final class CommandDeadlines implements Fence {
             }
         });
         if (awaitsUnseenPod()) {
-            awaited.add(new AwaitedPod("any pod that only the operator's last leader knew", AwaitedPod.Reason.FENCED));
+            awaited.add(new AwaitedPod("any pod of an earlier leader or a deleted group", AwaitedPod.Reason.FENCED));
         }
         return awaited;
     }

@@ -2,6 +2,8 @@ package dev.fusebox.operator.health.job.barrier;
 
 import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.health.model.StoredFence;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -10,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Keeps a job from restarting too early after the operator's leader has changed. A pod that was deleted by force may
@@ -18,9 +21,18 @@ import java.util.stream.Collectors;
  * <p>So each leader writes the pods that may run a command into the group's status, as a {@link StoredFence}. When the
  * next leader finds all of those pods, it waits for no other. When one is missing, or no record fits the current epoch,
  * it waits until the unknown pod's supervisor must have killed its command, which it does by itself when the pod loses
- * contact with the job. The times are in docs/develop/fence.md, "A new leader". Not thread-safe; time is an argument.
+ * contact with the job. The times are in docs/develop/fence.md, "A new leader".
+ *
+ * <p>The record is deleted with its group. So when a group without an epoch is younger than its pods or their workload,
+ * it may have had a predecessor, and waits as a leader without a record does. Not thread-safe; time is an argument.
  */
 final class Succession {
+    /**
+     * A group may come this long after its job, and still count as the first. A label's group needs some seconds, and
+     * Fusebox removes no silent pod sooner.
+     */
+    private static final Duration FIRST_GROUP_DELAY = Duration.ofSeconds(30);
+
     /** Caches the hash under which the status stores each pod, by pod UID. */
     private final Map<String, String> hashes = new HashMap<>();
 
@@ -44,6 +56,11 @@ final class Succession {
     /** Whether this leader has just found another leader's epoch, or has not known its members until now. */
     private boolean takesOver;
 
+    /** The wall-clock time of the first update. A group without an epoch counts as created then. */
+    private Optional<Instant> firstSeen = Optional.empty();
+    /** Whether the group has no epoch yet, and its job is old enough to have run under a deleted group. */
+    private boolean mayBeSuccessor;
+
     Succession(Optional<StoredFence> stored, long startNanos) {
         this.sinceNanos = Optional.of(startNanos);
         this.stored = stored;
@@ -56,12 +73,16 @@ final class Succession {
         // When the record is of another epoch, it is dropped, because it may lack pods: an epoch can begin without a
         // status write.
         stored = stored.filter(fence -> fence.epoch() == current.number());
-        takesOver = current.inherited() && (epoch != current.number() || lackedRoster);
+        firstSeen = firstSeen.or(() -> Optional.of(input.now().wall()));
+        boolean wasSuccessor = mayBeSuccessor;
+        mayBeSuccessor = current.number() == 0 && (wasSuccessor || isYoungerThanItsJob(input));
+        takesOver = (current.inherited() && (epoch != current.number() || lackedRoster))
+                || (mayBeSuccessor && !wasSuccessor);
         // The wait begins again whenever this leader takes over another leader's epoch. At the first update, the time
         // from the constructor stays. An epoch that this leader began needs no wait.
         if (takesOver && (epoch > 0 || sinceNanos.isEmpty())) {
             sinceNanos = Optional.of(input.now().nowNanos());
-        } else if (!current.inherited()) {
+        } else if (!current.inherited() && !mayBeSuccessor) {
             sinceNanos = Optional.empty();
         }
         epoch = current.number();
@@ -72,6 +93,16 @@ final class Succession {
             input.now().byUid().keySet().forEach(uid -> unseen.remove(hash(uid)));
         }
         hashes.keySet().retainAll(input.now().byUid().keySet());
+    }
+
+    private boolean isYoungerThanItsJob(FenceInput input) {
+        Instant limit = firstSeen.orElseThrow().minus(FIRST_GROUP_DELAY);
+        return input.now().pods().all().stream()
+                .filter(pod -> pod.command().supervised())
+                .flatMap(pod -> Stream.of(
+                        pod.scheduling().createdAt(), pod.command().rules().workloadBegan()))
+                .flatMap(Optional::stream)
+                .anyMatch(limit::isAfter);
     }
 
     /**

@@ -15,11 +15,17 @@ import static dev.fusebox.operator.health.job.barrier.TestingFence.successor;
 import static dev.fusebox.operator.health.job.barrier.TestingFence.supervisor;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.operator.facts.NewPodRules;
 import dev.fusebox.operator.facts.RemediationPolicy.Mode;
+import dev.fusebox.operator.facts.RunRules;
+import dev.fusebox.operator.facts.Scheduling;
+import dev.fusebox.operator.facts.WorkloadState;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.proto.v1.SupervisorReport.State;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +38,54 @@ class SuccessionTest {
     private static void assertAwaitsUnseenPodUntil(TestingFence job, long millis) {
         assertThat(job.at(millis - 1).evaluate().awaitsUnseenPod()).isTrue();
         assertThat(job.at(millis).evaluate().awaitsUnseenPod()).isFalse();
+    }
+
+    /** Returns a group without an epoch, whose pod A was created that long before it. */
+    private static TestingFence groupAfterItsPod(int seconds) {
+        Scheduling created = new Scheduling(
+                Set.of(), false, List.of(), Optional.of(Instant.ofEpochSecond(-seconds)), Optional.empty(), false);
+        return new TestingFence().replace(Mode.ENFORCE).change(A, pod -> pod.scheduling(created));
+    }
+
+    @Test
+    void groupThatComesWithItsPodsWaitsForNoPredecessor() {
+        TestingFence job =
+                groupAfterItsPod(30).attach(B, supervisor(State.WAITING)).evaluate();
+        assertThat(job.awaitsUnseenPod()).isFalse();
+        assertThat(job.fence.mayHaveStarted(A)).isFalse();
+    }
+
+    @Test
+    void groupThatIsYoungerThanAPodWaitsAsALeaderWithoutARecord() {
+        assertAwaitsUnseenPodUntil(
+                groupAfterItsPod(31).attach(B, supervisor(State.WAITING)).evaluate(), 61_000);
+    }
+
+    @Test
+    void groupThatIsYoungerThanAnUnheardPodNeedsAWitnessForItsCommand() {
+        TestingFence job =
+                groupAfterItsPod(31).attach(B, supervisor(State.WAITING)).evaluate();
+        assertThat(job.at(3_600_000).evaluate().fence.mayRunUntilNanos(A)).isEqualTo(FOR_EVER);
+    }
+
+    @Test
+    void groupThatIsYoungerThanItsWorkloadWaitsAlthoughAllItsPodsAreNew() {
+        RunRules rules = new RunRules(
+                Optional.empty(),
+                4,
+                WorkloadState.RUNNING,
+                false,
+                false,
+                false,
+                false,
+                false,
+                Set.of(),
+                false,
+                NewPodRules.UNKNOWN,
+                Optional.of(Instant.ofEpochSecond(-31)));
+        TestingFence job = groupAfterItsPod(0).attach(B, supervisor(State.WAITING));
+        job.change(A, pod -> pod.command(pod.fact().command().with(rules)));
+        assertAwaitsUnseenPodUntil(job.evaluate(), 61_000);
     }
 
     @Test

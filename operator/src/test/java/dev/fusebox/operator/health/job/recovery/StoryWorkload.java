@@ -44,6 +44,7 @@ final class StoryWorkload {
                 failsAlone,
                 Set.copyOf(fatalCodes),
                 recreatesAllPods,
-                new NewPodRules(evictionsLeft, failuresLeft, hasSpareRestart, placement, delaySeconds, false));
+                new NewPodRules(evictionsLeft, failuresLeft, hasSpareRestart, placement, delaySeconds, false),
+                Optional.empty());
     }
 }
