@@ -2,11 +2,18 @@ package dev.fusebox.world;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.world.cluster.JobSettings;
+import dev.fusebox.world.cluster.SimGroup;
+import dev.fusebox.world.cluster.SimJob;
+import dev.fusebox.world.cluster.World;
+import dev.fusebox.world.fault.PodForceDeleted;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs jobs through faults. {@code -Dfusebox.world.jobs=FIRST-LAST} chooses other seeds; one alone is printed. */
 class JobSeedsTest {
@@ -34,11 +41,24 @@ class JobSeedsTest {
         assertThat(failures).as("%d failed seeds", failures.size()).isEmpty();
     }
 
-    @Test
-    void commandOfAPodThatIsDeletedByForceJustAfterItsGroupEndsBeforeTheNextEpoch() {
-        JobSeed run = JobSeed.run(5832);
-        assertThat(run.timeline()).containsSubsequence("GroupRecreated at m1", "PodForceDeleted at m1");
-        assertThat(run.violations()).isEmpty();
+    /** The pod goes after the new group has come, or before. */
+    @ParameterizedTest
+    @ValueSource(doubles = {0, 1})
+    void commandOfAPodThatIsDeletedByForceJustAfterItsGroupEndsBeforeTheNextEpoch(double absentSeconds) {
+        try (World world = new World(5832, 6)) {
+            SimGroup group = world.addGroup("job", 4, "'podAction':'None'");
+            SimJob job = new SimJob(world, group, new JobSettings(2, 5, 30, true, true, false));
+            assertThat(world.runUntil(job::goesOn, 60)).isTrue();
+            job.slowestPod = Optional.of(group.pod(1));
+
+            group.deleteFor(absentSeconds);
+            world.run(0.03);
+            new PodForceDeleted().inject(world, group.pod(1), 0);
+
+            assertThat(JobSeed.awaitSteadyJob(world, job)).as(world::timeline).isTrue();
+            assertThat(job.referee.latestEpoch()).as(world::timeline).isGreaterThan(1);
+            assertThat(job.referee.violations()).as(world::timeline).isEmpty();
+        }
     }
 
     @Test
