@@ -12,7 +12,7 @@ from pathlib import Path
 import lasting_faults as faults
 from driver.host import send
 from driver.leaks import places_with
-from driver.manifests import true_condition
+from driver.manifests import RUN, pod_templates, true_condition
 from mixed_faults import SEVEN, MixedFaults
 from printed_page import Page
 from stepless_job import STATIC, SteplessJob
@@ -23,6 +23,7 @@ from workloads import Workload
 SOUND = nodes(2, 3, 4)
 # Without the pause, a frozen pod is evicted within seconds of its verdict.
 _WATCHED_SECONDS = 40
+_AGENT_PORT = "7946"
 
 
 def killed_rank(bed: Testbed, torch: Path) -> Iterator[None]:
@@ -95,6 +96,29 @@ def deleted_group(bed: Testbed, _: Path) -> Iterator[None]:
         job.until("an intact new group", is_adopted)
         job.until_steps(max(line.value for line in job.events(job.epoch) if line.what == "step") + 5)
         assert (job.driver.status()["epoch"], job.driver.incidents(), job.removed_pods()) == (job.epoch, [], [])
+
+
+def blocked_ports(bed: Testbed, _: Path) -> Iterator[None]:
+    """The agents lose only each other. The programs need no ranks, so they start again without the group."""
+    with bed.job("blocked-ports") as driver:
+        workload = Workload("JobSet", SOUND)
+        objects = workload.objects(driver.folder)
+        for template in pod_templates(objects):
+            template["metadata"]["labels"][RUN] = "plain"
+            program = "import time; print('the program begins', flush=True); time.sleep(3600)"
+            template["spec"]["containers"][0]["command"] = ["python3", "-c", program]
+        job = UnattendedJob(driver, workload, objects)
+
+        def starts() -> list[int]:
+            pods = driver.nodes()
+            return [sum(line.text == "the program begins" for line in driver.logs.lines(pod=pod)) for pod in pods]
+
+        driver.until("all programs to begin", lambda: starts() == [1, 1, 1])
+        yield
+        targets = [f"pod/{driver.namespace}/{pod}" for pod in driver.nodes()]
+        with faults.injected(bed, "cut", targets, f"--tcp-port={_AGENT_PORT}"):
+            driver.until("all programs to begin again", lambda: starts() == [2, 2, 2])
+            assert (job.removed_pods(), "fence" in driver.status()) == ([], False)
 
 
 def _assert_told_and_recovered(bed: Testbed, job: UnattendedJob, failed: str, fault: str, began: float) -> None:

@@ -24,6 +24,7 @@ CASES = [
     double_faults.no_rank_twice_with_a_stalled_agent,
     promised_faults.killed_rank,
     promised_faults.deleted_group,
+    promised_faults.blocked_ports,
 ]
 
 

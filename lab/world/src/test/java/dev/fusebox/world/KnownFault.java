@@ -19,7 +19,7 @@ public enum KnownFault {
     RESTART_WAITS_FOR_AGENT,
     /** With both labels, a long stall ends a server, and its next start waits for the operator. The twin goes on. */
     SERVER_WAITS_FOR_OPERATOR,
-    /** With both labels, a healthy server loads again after its agents have lost each other for 10 s. */
+    /** With both labels, a healthy server loads once more if its agents lose each other for 10 s or longer. */
     BLOCKED_PORT_RESTARTS_SERVER,
     /** The job stays on a slow node until its repair. */
     SLOW_NODE

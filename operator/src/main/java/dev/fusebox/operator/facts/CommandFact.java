@@ -14,8 +14,8 @@ import java.util.Optional;
  * @param deletion present once the pod's deletion has begun
  * @param wrapped present if a label has wrapped the command, and it has not stepped aside
  * @param aside whether {@code fusebox-run} has replaced itself with the command, as its agent reports
- * @param asideUntilRestart whether it has done so because a pod lacked the operator, and so only until its container
- *     restarts
+ * @param asideUntilRestart whether it has done so because a pod lacked the operator or its peers, and so only
+ *     until its container restarts
  * @param options those of {@code fusebox-run}, as far as the pod's spec shows them
  */
 public record CommandFact(

@@ -277,7 +277,7 @@ public final class GroupController {
                         workload,
                         nodes,
                         type.ignored())
-                .forNextLeader(fence.toStore(now.pods()), recovery.attempts());
+                .forNextLeader(recovery.toStore(fence.toStore(now.pods())), recovery.attempts());
     }
 
     private List<MissingMember> lastMissing() {

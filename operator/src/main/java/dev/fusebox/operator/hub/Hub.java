@@ -306,6 +306,10 @@ public final class Hub {
             case HubInput.HandOverStored stored ->
                 groups.get(stored.key(), stored.uid())
                         .ifPresent(group -> group.controller().recovery().handOverStored(stored.epoch()));
+            case HubInput.StoredWithoutFence stored ->
+                groups.get(stored.key(), stored.uid())
+                        .filter(ManagedGroup::storedWithoutFence)
+                        .ifPresent(groups::markDirty);
             case HubInput.EpochStored stored ->
                 groups.get(stored.key(), stored.uid()).ifPresent(group -> {
                     boolean waited = !group.controller().isConfirmed();

@@ -67,6 +67,9 @@ public sealed interface HubInput {
     /** The stored status of that epoch has a hand-over. */
     record HandOverStored(String key, String uid, long epoch) implements OfGroup {}
 
+    /** The API server holds the latest status that this leader has composed, and that has no {@code fence}. */
+    record StoredWithoutFence(String key, String uid) implements OfGroup {}
+
     /** A fact from the watches of pods, nodes and node Leases. */
     sealed interface OfCluster extends HubInput {}
 

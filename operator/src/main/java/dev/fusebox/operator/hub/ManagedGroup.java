@@ -163,6 +163,16 @@ final class ManagedGroup {
         return debounce.published();
     }
 
+    /**
+     * Records that the stored status has no fence, unless a newer state has one that may yet be written. Returns whether
+     * an order has waited for that.
+     */
+    boolean storedWithoutFence() {
+        return published().flatMap(GroupState::fence).isEmpty()
+                && state().flatMap(GroupState::fence).isEmpty()
+                && controller.recovery().storedWithoutFence();
+    }
+
     /** Passes the result of an evaluation to the debounce. Returns whether the status must be written now. */
     boolean publishIfDue(GroupState state, long nowNanos) {
         StatusDebounce.Outcome outcome = debounce.update(state.with(progress.shown(state.life(), nowNanos)), nowNanos);

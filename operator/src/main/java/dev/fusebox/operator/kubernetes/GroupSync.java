@@ -79,6 +79,19 @@ public final class GroupSync {
                 .map(_ -> new HubInput.HandOverStored(
                         key(group), group.getMetadata().getUid(), life(group).epoch()))
                 .ifPresent(inputs);
+        confirmNoFence(group);
+    }
+
+    /** An outdated copy proves nothing, because a later write may have stored a fence. */
+    private void confirmNoFence(FailureGroup group) {
+        published(group)
+                .filter(state -> group.getStatus() != null && group.getStatus().fence == null)
+                .filter(state -> state.selected().stream()
+                        .anyMatch(pod -> pod.command().wrapped().isPresent()))
+                .filter(_ -> !mustRead(group))
+                .map(_ -> new HubInput.StoredWithoutFence(
+                        key(group), group.getMetadata().getUid()))
+                .ifPresent(inputs);
     }
 
     /**
@@ -114,6 +127,7 @@ public final class GroupSync {
         }
         status = status.map(writable);
         status.ifPresent(next -> desired.put(key(group), fingerprint(group, next)));
+        confirmNoFence(group);
         return status;
     }
 

@@ -174,7 +174,7 @@ final class SetUpProblems {
             return Optional.of(
                     Problem.error(
                             ProblemReason.STEPPED_ASIDE,
-                            "The job runs unprotected, because its commands have started while a pod lacked the operator. Fusebox only watches them.",
+                            "The job runs unprotected, because its commands have started while a pod lacked the operator or the other agents. Fusebox only watches them.",
                             "The job's next failure restores the protection, unless its pods fail one by one. To restore it now, delete all its pods at once."));
         }
         return Optional.of(

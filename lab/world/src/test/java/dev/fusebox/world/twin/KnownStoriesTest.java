@@ -30,6 +30,8 @@ class KnownStoriesTest {
             an outage of one rank         | DEFAULT_JOB       | 3 | 2 | 0   | FIRST_FIT | false | OUTAGE_OF_ONE_RANK
             a node without the operator   | SAMPLE_JOB        | 3 | 2 | 0   | FIRST_FIT | false | NODE_WITHOUT_OPERATOR CRASH
             a silent checkpoint           | SAMPLE_JOB        | 3 | 0 | 0   | FIRST_FIT | false | SILENT_PAUSE
+            a pruned group                | SAMPLE_JOB        | 3 | 0 | 0   | FIRST_FIT | false | GROUP_DELETED
+            a policy closes the ports     | SAMPLE_JOB        | 3 | 0 | 0   | FIRST_FIT | false | ALL_AGENT_PORTS_BLOCKED
             """)
     void jobCompletesAndIsNoWorseOffThanItsTwin(
             String story,

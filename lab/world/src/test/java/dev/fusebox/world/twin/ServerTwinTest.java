@@ -71,6 +71,15 @@ class ServerTwinTest {
     }
 
     @Test
+    void supervisedServersWhoseAgentsLoseEachOtherForLongLoseOneLoadAndAMinute() {
+        ServerComparison result =
+                play(ServerSpec.Labels.BOTH, new Event(ServerFault.AGENT_PORT_BLOCKED, Reach.ALL_PODS, 0, 0, 0, 200));
+
+        assertThat(result.ours().seconds()).isLessThanOrEqualTo(2 * (LOAD_SECONDS + 60));
+        assertThat(result.violations()).isEmpty();
+    }
+
+    @Test
     void recreatedReplicaEntersItsServiceWhileAWorkerCannotReachTheOperator() {
         ServerComparison result = play(
                 ServerSpec.Labels.SERVING,

@@ -6,6 +6,7 @@ import dev.fusebox.operator.facts.RankOrder;
 import dev.fusebox.operator.facts.RunRules;
 import dev.fusebox.operator.facts.WorkloadState;
 import dev.fusebox.operator.facts.WrappedCommand;
+import dev.fusebox.operator.health.epoch.GroupPhase;
 import dev.fusebox.operator.health.input.GroupPods;
 import dev.fusebox.operator.health.input.Restarts;
 import dev.fusebox.proto.v1.GroupEpoch;
@@ -80,7 +81,7 @@ enum ObstacleRule implements Rule<ObstacleRule.Start, Obstacle> {
         }
     },
     /**
-     * When members have stepped aside because a pod lacked the operator, the others follow until their containers
+     * When members have stepped aside for lack of the operator or their peers, the others follow until their containers
      * restart. But once the whole job has run like that, a waiting command shows that the job has failed. It then first
      * waits for the other commands to fail too, so that all start together with their protection. Otherwise each new
      * pod would follow the last old one, and the job would stay unprotected for ever.
@@ -101,7 +102,7 @@ enum ObstacleRule implements Rule<ObstacleRule.Start, Obstacle> {
             return Optional.of(new Obstacle(
                     this,
                     action,
-                    "Other commands of this job run unprotected, because a pod has lacked the operator. The job's next failure restores the protection, unless its pods fail one by one.",
+                    "Other commands of this job run unprotected, because a pod has lacked the operator or its peers. The job's next failure restores the protection, unless its pods fail one by one.",
                     othersWillFail ? PEERS_FAIL_SECONDS : seconds,
                     true));
         }
@@ -266,7 +267,52 @@ enum ObstacleRule implements Rule<ObstacleRule.Start, Obstacle> {
                     replaceable ? REPLACEMENT_SECONDS : ALONE_SECONDS,
                     pod.command().gracePeriodSeconds() + BuiltInProfile.LONGEST_TIMEOUT_SECONDS);
         }
+    },
+    /**
+     * When every agent reaches the operator but no other agent, the commands step aside. Otherwise a NetworkPolicy that
+     * closes only the agents' port would keep a healthy job down. In a pair, one broken pod looks the same, so where pods
+     * may be replaced, both are replaced first.
+     */
+    AGENTS_CUT_APART {
+        @Override
+        public Optional<Obstacle> match(Start start) {
+            Observation seen = start.seen;
+            Commands commands = seen.commands();
+            List<PodFact> pods = seen.livePods();
+            // An epoch of fewer pods numbers them anew, and could give a pod the rank of one that has stepped aside.
+            boolean isWholeJob = start.workload()
+                    .filter(rules -> rules.size() == pods.size() && seen.pods().minMembers() == pods.size())
+                    .isPresent();
+            boolean matches = isWholeJob
+                    && (seen.isGathering() || seen.epoch().phase() == GroupPhase.FORMING)
+                    && seen.spec().remediation().pauseRequests().isEmpty()
+                    && !seen.repairs().underWay()
+                    && pods.stream()
+                            .allMatch(pod ->
+                                    commands.waits(pod) && seen.agents().isHeard(pod) && reachesNoPeer(pod, start))
+                    && commands.allStartAlone()
+                    && !(seen.mayReplacePods()
+                            && pods.size() == 2
+                            && pods.stream().anyMatch(commands::hasRun));
+            return Optional.of(new Obstacle(
+                            this,
+                            RunAdvice.Action.STEP_ASIDE,
+                            "The agents reach the operator but not each other, so the job runs unprotected. Allow the agents' port between its pods.",
+                            CUT_APART_SECONDS,
+                            true))
+                    .filter(_ -> matches);
+        }
+
+        /** Only a group that may replace pods has them probed. */
+        private static boolean reachesNoPeer(PodFact pod, Start start) {
+            return start.seen.mayReplacePods()
+                    ? start.silences.isSilent(pod)
+                    : start.seen.agents().verdicts().accused().contains(pod.uid());
+        }
     };
+
+    /** This outlasts a hiccup of the network, and ends before {@link LostPodRule} replaces a silent pod. */
+    private static final long CUT_APART_SECONDS = 20;
 
     /**
      * A command whose pod does not reach the operator steps aside after this time at the earliest. It also waits for its

@@ -19,15 +19,17 @@ import java.util.stream.Collectors;
  * @param inEffect the same obstacle, once it has lasted for its time, and some command can get its order
  * @param withoutEpoch runs while the pods occupy nodes and no epoch runs, so that the status can warn of a long wait
  * @param ranUnprotected the UIDs of the pods whose commands still run from a time at which all had stepped aside
+ * @param orders the pods that may have stepped aside without a report
  */
 record ObstacleWatch(
         Optional<Obstacle> found,
         Stopwatch unchanged,
         Optional<Obstacle> inEffect,
         Stopwatch withoutEpoch,
-        Set<String> ranUnprotected) {
-    static final ObstacleWatch IDLE =
-            new ObstacleWatch(Optional.empty(), Stopwatch.STOPPED, Optional.empty(), Stopwatch.STOPPED, Set.of());
+        Set<String> ranUnprotected,
+        AsideOrders orders) {
+    static final ObstacleWatch IDLE = new ObstacleWatch(
+            Optional.empty(), Stopwatch.STOPPED, Optional.empty(), Stopwatch.STOPPED, Set.of(), AsideOrders.NONE);
 
     /**
      * Looks for an obstacle with the rules in {@code rows}. While a command of the last epoch may still run, no
@@ -53,13 +55,17 @@ record ObstacleWatch(
                 .anyMatch(pod -> pod.running()
                         || pod.containers().comingBack().isPresent()
                         || (hasStarted && !pod.node().isEmpty()));
+        Optional<Obstacle> due = current.filter(obstacle ->
+                lasted.hasReached(obstacle.seconds(), now) && !wrapped.stream().allMatch(obstacle::awaitsReport));
+        boolean cutApart = due.filter(obstacle -> obstacle.rule() == ObstacleRule.AGENTS_CUT_APART)
+                .isPresent();
         return new ObstacleWatch(
                 current,
                 lasted,
-                current.filter(obstacle -> lasted.hasReached(obstacle.seconds(), now)
-                        && !wrapped.stream().allMatch(obstacle::awaitsReport)),
+                due,
                 withoutEpoch.runningIf(!seen.isIntact() && holdsNodes, now),
-                unprotected);
+                unprotected,
+                orders.follow(seen, cutApart ? wrapped : List.of()));
     }
 
     /** Returns whether all pods answer their peers, and the commands are about to follow one that lacks the operator. */

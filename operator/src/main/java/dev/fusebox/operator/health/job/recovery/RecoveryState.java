@@ -4,6 +4,7 @@ import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.proto.v1.ProgressReport;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -74,6 +75,11 @@ public record RecoveryState(
     /** Records that the current hand-over has been written to the status, so that a new leader would know of it. */
     public RecoveryState afterHandOverStored() {
         return with(attempts, exits.map(Exits::asStored), lifeless);
+    }
+
+    /** Returns the UIDs of the pods that may step aside at an order, and be cut off before they report it. */
+    public Set<String> orderedAside() {
+        return obstacles.orders().byPod().keySet();
     }
 
     /** Records that the group's pods now belong to another job of the same name. */

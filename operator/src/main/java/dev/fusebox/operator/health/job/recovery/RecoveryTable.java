@@ -80,7 +80,15 @@ public record RecoveryTable(Set<Rule<?, ?>> rows) {
         PendingReplacement pending = state.replacement().follow(seen);
         Attempts attempts = withResults(state, seen);
 
-        LostPodWatch.Result search = state.lostPods().search(seen, attempts, pod -> first(LostPodRule.values(), pod));
+        LostPodWatch.Result search = state.lostPods()
+                .search(
+                        seen,
+                        attempts,
+                        it -> first(LostPodRule.values(), it)
+                                .filter(_ -> !obstacles
+                                        .orders()
+                                        .byPod()
+                                        .containsKey(it.pod().uid())));
         RefusedPods refused = seen.mayReplacePods() ? state.refused().follow(seen) : RefusedPods.NONE;
         attempts = refused.addTo(
                 LostPodWatch.withEvicted(attempts, search.lost()), seen.epoch().number());

@@ -23,8 +23,10 @@ import dev.fusebox.operator.health.job.recovery.RecoveryState;
 import dev.fusebox.operator.health.job.recovery.RecoveryTable;
 import dev.fusebox.operator.health.job.recovery.RepairResults;
 import dev.fusebox.operator.health.model.Stalls;
+import dev.fusebox.operator.health.model.StoredFence;
 import dev.fusebox.proto.v1.ProgressReport;
 import dev.fusebox.proto.v1.RunAdvice;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,6 +53,9 @@ public final class RecoveryTracker {
     private ClusterFacts cluster = new ClusterFacts();
     private RepairResults repairs = RepairResults.NONE;
     private boolean leading = true;
+
+    /** Whether the API server is known to hold no {@code status.fence}, and this leader is about to write none. */
+    private boolean noFenceStored;
 
     private RecoveryState state;
     private Actions actions = Actions.NONE;
@@ -104,6 +109,23 @@ public final class RecoveryTracker {
         if (number == epoch.number()) {
             state = state.afterHandOverStored();
         }
+    }
+
+    /**
+     * Returns the fence's record for the status; none while a pod may step aside at an order. A new leader then takes
+     * each pod that it does not hear for one that runs without a lease.
+     */
+    public Optional<StoredFence> toStore(Optional<StoredFence> record) {
+        Optional<StoredFence> kept = record.filter(_ -> state.orderedAside().isEmpty());
+        noFenceStored &= kept.isEmpty();
+        return kept;
+    }
+
+    /** Records that the stored status has no fence. Returns whether an order has waited for that. */
+    public boolean storedWithoutFence() {
+        boolean waited = !noFenceStored && !state.orderedAside().isEmpty();
+        noFenceStored = true;
+        return waited;
     }
 
     /** Records an agent's report about the job's progress in the current epoch. */
@@ -170,8 +192,20 @@ public final class RecoveryTracker {
      * supervisor that was added through the label {@code fusebox.dev/run} gets one.
      */
     public Map<String, RunAdvice> advice(Evaluation now) {
-        return AdviceComposer.compose(
-                observe(now, List.of()), actions, epoch.reports().agentStates());
+        Map<String, RunAdvice> advice = new HashMap<>(AdviceComposer.compose(
+                observe(now, List.of()), actions, epoch.reports().agentStates()));
+        // While the status may still list a pod as one that holds a lease, it gets no order to step aside.
+        if (!noFenceStored) {
+            state.orderedAside()
+                    .forEach(uid -> advice.computeIfPresent(
+                            uid,
+                            (_, order) -> order.getAction() == RunAdvice.Action.STEP_ASIDE
+                                    ? order.toBuilder()
+                                            .setAction(RunAdvice.Action.WAIT)
+                                            .build()
+                                    : order));
+        }
+        return advice;
     }
 
     /** Returns why the recovery needs a person. {@code awaited} is what the group waits for, as a clause. */
