@@ -74,13 +74,15 @@ final class UnreplacedPods {
         }
         // A minMembers above the default declares that so many pods are enough. At the default the group needs all its
         // pods, so a pod is missed while no other has the index that its controller gave it, such as a Job's completion
-        // index.
+        // index. A DaemonSet's pod is missed while no other has its node.
         if (spec.minMembers() > GroupSpec.DEFAULT_MIN_MEMBERS) {
             return List.of();
         }
-        Set<List<String>> taken = others.stream().map(RankOrder::place).collect(Collectors.toSet());
-        return terminating.stream()
-                .filter(pod -> !taken.contains(RankOrder.place(pod)))
-                .toList();
+        Set<List<String>> taken = others.stream().map(UnreplacedPods::place).collect(Collectors.toSet());
+        return terminating.stream().filter(pod -> !taken.contains(place(pod))).toList();
+    }
+
+    private static List<String> place(PodFact pod) {
+        return pod.owner().isDaemonSet() ? List.of(pod.node()) : RankOrder.place(pod);
     }
 }

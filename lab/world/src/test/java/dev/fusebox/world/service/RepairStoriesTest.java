@@ -128,6 +128,22 @@ class RepairStoriesTest {
     }
 
     @Test
+    void daemonSetWhoseUpdateWaitsForAPodOnADeadNodeIsStalled() {
+        ServiceSpec usual = spec(new Start(0, 10, 600, false), Shape.PLAIN);
+        ServiceSpec daemons = new ServiceSpec(
+                ServiceSpec.Kind.DAEMON_SET, 3, usual.start(), usual.readiness(), Budget.NONE, usual.group());
+        ServiceFault loss = new ServiceFault(5, Kind.LOSE_NODE, 1, 0);
+        try (Scene scene = new Scene(daemons, true, loss, new ServiceFault(20, Kind.ROLL_OUT, 0, 0))) {
+            scene.playUntil(90);
+
+            assertThat(scene.condition("Stalled"))
+                    .as(scene::timeline)
+                    .startsWith("True ReplacementsCannotStart")
+                    .contains("node " + scene.member(1).node);
+        }
+    }
+
+    @Test
     void backupThatBeginsSoonAfterAScaleDownDelaysNoRepair() {
         assertThat(Outcome.of(Story.draw(930076), _ -> {}).violations()).isEmpty();
     }
