@@ -205,6 +205,10 @@ public record RepairWorker(KubernetesApi api, Orders orders, Supplier<Moment> cl
                 .map(mark -> mark.since().plusSeconds(BUDGET_LAG_SECONDS))
                 .orElse(Instant.MIN);
         require(budgets.isEmpty() || !clock.get().wall().isBefore(counted), Reason.READ_NOT_FRESH);
+        // When the kubelet has undone the mark since the pod was read, the budgets have counted the pod as ready.
+        if (!budgets.isEmpty() && pod.mark().isPresent()) {
+            require(found(api.pod(pod.namespace(), pod.name())).mark().equals(pod.mark()), Reason.READ_NOT_FRESH);
+        }
     }
 
     private void requireOtherEndpoints(PodFact pod) throws Blocked {

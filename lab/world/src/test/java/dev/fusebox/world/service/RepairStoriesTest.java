@@ -144,6 +144,11 @@ class RepairStoriesTest {
     }
 
     @Test
+    void budgetKeepsAPodWhoseKubeletUndoesItsMarkDuringTheAttempt() {
+        assertThat(Outcome.of(Story.draw(971471), _ -> {}).violations()).isEmpty();
+    }
+
+    @Test
     void backupThatBeginsSoonAfterAScaleDownDelaysNoRepair() {
         assertThat(Outcome.of(Story.draw(930076), _ -> {}).violations()).isEmpty();
     }
