@@ -42,12 +42,12 @@ data:
       httpGet: {path: "/readyz", port: 7118}
       periodSeconds: 1
       failureThreshold: 1
-      timeoutSeconds: 60
+      timeoutSeconds: 3600
     servingReadinessProbe:
       httpGet: {path: "/readyz?awaitGroup=10", port: 7118}
       periodSeconds: 1
       failureThreshold: 1
-      timeoutSeconds: 60
+      timeoutSeconds: 3600
     warmPostStart:
       exec: {command: [/fusebox/bin/probe, --install, /var/run/fusebox]}
     wrappedPostStart:
@@ -1825,6 +1825,14 @@ spec:
                       of a hash for each.
                     maxLength: 16000
                     type: string
+                  witnessNodes:
+                    description: The nodes of some pods whose end would end every
+                      other command.
+                    items:
+                      maxLength: 253
+                      type: string
+                    maxItems: 4
+                    type: array
                 type: object
               fuse:
                 description: 'The epoch''s state: Forming, Intact or Burnt.'

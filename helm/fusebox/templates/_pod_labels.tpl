@@ -12,7 +12,7 @@ before the operator can name its group. With the long timeout, a slow or restart
 httpGet: {path: {{ ternary "/readyz?awaitGroup=10" "/readyz" . | quote }}, port: 7118}
 periodSeconds: 1
 failureThreshold: 1
-timeoutSeconds: 60
+timeoutSeconds: 3600
 {{- end }}
 
 {{/* The variable that brings fusebox-run the user's options, and tells it that a label has wrapped the command. */}}

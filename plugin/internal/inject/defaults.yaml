@@ -21,12 +21,12 @@ data:
       httpGet: {path: "/readyz", port: 7118}
       periodSeconds: 1
       failureThreshold: 1
-      timeoutSeconds: 60
+      timeoutSeconds: 3600
     servingReadinessProbe:
       httpGet: {path: "/readyz?awaitGroup=10", port: 7118}
       periodSeconds: 1
       failureThreshold: 1
-      timeoutSeconds: 60
+      timeoutSeconds: 3600
     warmPostStart:
       exec: {command: [/fusebox/bin/probe, --install, /var/run/fusebox]}
     wrappedPostStart:

@@ -814,6 +814,14 @@ spec:
                       \ of a hash for each."
                     maxLength: 16000
                     type: "string"
+                  witnessNodes:
+                    description: "The nodes of some pods whose end would end every\
+                      \ other command."
+                    items:
+                      maxLength: 253
+                      type: "string"
+                    maxItems: 4
+                    type: "array"
                 type: "object"
               fuse:
                 description: "The epoch's state: Forming, Intact or Burnt."

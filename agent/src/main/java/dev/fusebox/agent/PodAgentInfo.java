@@ -111,7 +111,14 @@ public final class PodAgentInfo implements AgentInfo {
 
     @Override
     public List<LastAnswer> lastAnswers() {
-        return loop.lastAnswers();
+        return loop.lastAnswers().stream()
+                .filter(last -> !hasGivenUpWitness(last.request().groupEpoch()))
+                .toList();
+    }
+
+    @Override
+    public boolean hasGivenUpWitness(GroupEpoch epoch) {
+        return lifecycle.asideMark().hasGivenUpWitness(epoch);
     }
 
     @Override

@@ -25,6 +25,7 @@ import dev.fusebox.core.fuse.FuseState;
 import dev.fusebox.core.hang.Sample;
 import dev.fusebox.core.member.EpochStatus;
 import dev.fusebox.core.member.Input;
+import dev.fusebox.core.member.RollCallResult;
 import dev.fusebox.core.message.Message;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
@@ -187,6 +188,7 @@ public final class PodLifecycle
     /** Handles the agent's termination signal, and runs the action when the agent may exit. */
     public void terminate(Runnable done) {
         restarts.terminating();
+        supervision.contact().agentEnds();
         new GracefulShutdown(scheduler(), host.clock(), loop, application, done).begin();
     }
 
@@ -243,6 +245,11 @@ public final class PodLifecycle
     @Override
     public long peerContactNanos(GroupEpoch epoch) {
         return loop.contactNanos(epoch);
+    }
+
+    @Override
+    public RollCallResult rollCall(GroupEpoch epoch) {
+        return loop.rollCall(epoch);
     }
 
     @Override

@@ -10,6 +10,7 @@ import dev.fusebox.core.member.Member;
 import dev.fusebox.core.member.MetricCounter;
 import dev.fusebox.core.member.Notice;
 import dev.fusebox.core.member.ObserverView;
+import dev.fusebox.core.member.RollCallResult;
 import dev.fusebox.core.message.Evidence;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
@@ -118,6 +119,11 @@ public final class ProtocolLoop {
     /** See {@link Member#contactNanos}. On the loop's thread. */
     public long contactNanos(GroupEpoch epoch) {
         return member.contactNanos(epoch);
+    }
+
+    /** See {@link Member#rollCall}. On the loop's thread. */
+    public RollCallResult rollCall(GroupEpoch epoch) {
+        return member.rollCall(epoch);
     }
 
     /** See {@link Member#tookPart}. On the loop's thread. */

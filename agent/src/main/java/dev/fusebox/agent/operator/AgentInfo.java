@@ -69,6 +69,11 @@ public interface AgentInfo {
         return false;
     }
 
+    /** Returns whether this member has promised in a roll call to be no witness of the epoch. */
+    default boolean hasGivenUpWitness(GroupEpoch epoch) {
+        return false;
+    }
+
     /** See {@link dev.fusebox.core.member.Member#tookPart}. */
     default Optional<Boolean> tookPart(GroupEpoch epoch) {
         return Optional.empty();

@@ -79,7 +79,8 @@ final class ReportBuilder {
                 agent.views().stream().map(GroupView::groupEpoch).toList();
         agent.tombstones().stream()
                 .filter(tombstone -> !known.contains(tombstone))
-                .forEach(tombstone -> reports.add(tombstone(tombstone, nowNanos)));
+                .forEach(tombstone -> reports.add(keepPromise(tombstone(tombstone, nowNanos), tombstone, agent)
+                        .build()));
         // The newest tombstones are the ones that matter.
         int groups = Math.min(known.size(), MAX_GROUPS);
         hello.addAllGroups(reports.subList(0, groups));
@@ -89,9 +90,14 @@ final class ReportBuilder {
     }
 
     GroupReport group(GroupView view, AgentInfo agent, long nowNanos) {
-        return group(view, nowNanos).toBuilder()
+        return keepPromise(group(view, nowNanos), view.groupEpoch(), agent)
                 .setHeldOut(agent.holdsOut(view.groupEpoch().group()))
                 .build();
+    }
+
+    /** A member that has agreed that the commands step aside is no witness, because its silence ends none of them. */
+    private static GroupReport.Builder keepPromise(GroupReport report, GroupEpoch epoch, AgentInfo agent) {
+        return agent.hasGivenUpWitness(epoch) ? report.toBuilder().setTookPart(false) : report.toBuilder();
     }
 
     GroupReport group(GroupView view, long nowNanos) {

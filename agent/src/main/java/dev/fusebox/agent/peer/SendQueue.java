@@ -65,6 +65,7 @@ final class SendQueue {
             case Message.ProgressStatus rest -> bounded(other, rest, MAX_OTHER);
             case Message.WitnessRequest rest -> bounded(other, rest, MAX_OTHER);
             case Message.WitnessAnswer rest -> bounded(other, rest, MAX_OTHER);
+            case Message.Roll rest -> bounded(other, rest, MAX_OTHER);
             case Message.ActivityReports rest -> bounded(other, rest, MAX_OTHER);
             case Message.PathBeat newest ->
                 add(new CountsKey(newest.groupEpoch(), newest.heartbeat().path()), newest);

@@ -8,7 +8,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * The operator's latest advice, which ends a wait that no operator is left to end. A command that has run exits, so
- * that its controller acts. A command in a pod that no operator has ever heard steps aside. Every other command keeps
+ * that its controller acts. A command steps aside if no operator has ever heard its pod, or if its container has
+ * restarted and all members of its last epoch agree. Every other command keeps
  * waiting, because the operator may have replaced its pod. docs/develop/fence.md has the argument.
  */
 final class KeptAdvice {
@@ -51,21 +52,38 @@ final class KeptAdvice {
         if (waitsSinceNanos.isEmpty() || nowNanos - waitsSinceNanos.getAsLong() < waitNanos) {
             return current();
         }
+        return stepAside(TimeUnit.NANOSECONDS.toSeconds(waitNanos));
+    }
+
+    /** Returns the advice for a pod that an operator may have heard. */
+    RunAdvice forKnownPod(boolean allAgree) {
+        return allAgree && couldRestartAlone() ? stepAside(latest.getUnheardSeconds()) : current();
+    }
+
+    /** Returns whether a new supervisor waits, whose predecessor would have exited by now, and it needs no epoch. */
+    boolean couldRestartAlone() {
+        return latest.getRestartsAlone() && ranInEpoch == 0 && waitsSinceNanos.isPresent() && isOverdue();
+    }
+
+    private boolean isOverdue() {
+        return latest.getUnheardExitCode() != 0
+                && contact.isLostFor(TimeUnit.SECONDS.toNanos(latest.getUnheardSeconds()));
+    }
+
+    private static RunAdvice stepAside(long unheardSeconds) {
         return RunAdvice.newBuilder()
                 .setAction(RunAdvice.Action.STEP_ASIDE)
                 .setUntilRestart(true)
                 .setReason(
-                        "This pod has not reached the operator in " + TimeUnit.NANOSECONDS.toSeconds(waitNanos)
+                        "This pod has not reached the operator in " + unheardSeconds
                                 + " s, so the job runs unprotected. Check the operator, and this pod's network."
                                 + " Once the operator is back, the job's next failure restores the protection, unless its pods fail one by one.")
                 .build();
     }
 
     /** The wait counts from the loss of the operator, so a failure late in an outage goes to the controller at once. */
-    RunAdvice current() {
-        if (ranInEpoch == 0
-                || latest.getUnheardExitCode() == 0
-                || !contact.isLostFor(TimeUnit.SECONDS.toNanos(latest.getUnheardSeconds()))) {
+    private RunAdvice current() {
+        if (ranInEpoch == 0 || !isOverdue()) {
             return latest;
         }
         return latest.toBuilder()

@@ -12,13 +12,18 @@ import java.util.function.Supplier;
 public final class OperatorContact {
     private final Supplier<AsideMark> mark;
     private final LongSupplier clock;
+    private final UntoldBurn untold;
     private boolean awaitsFirstAnswer;
     private boolean accepted;
+
+    /** Whether a hello was sent on the current stream, and not refused. */
+    private boolean mayBeHeard;
 
     /** When the last accepted stream ended. */
     private OptionalLong lostNanos = OptionalLong.empty();
 
-    OperatorContact(Supplier<AsideMark> mark, LongSupplier clock) {
+    OperatorContact(Supplier<AsideMark> mark, LongSupplier clock, UntoldBurn untold) {
+        this.untold = untold;
         this.mark = mark;
         this.clock = clock;
     }
@@ -27,6 +32,8 @@ public final class OperatorContact {
     public void attaching() {
         awaitsFirstAnswer = !mark.get().isKnownToOperator();
         mark.get().setKnownToOperator(true);
+        mayBeHeard = true;
+        untold.attaching();
     }
 
     /** Handles the operator's first message on a stream, unless that is a refusal. */
@@ -37,6 +44,7 @@ public final class OperatorContact {
 
     /** Handles a refusal, as by a replica that does not lead. */
     public void refused() {
+        mayBeHeard = accepted;
         if (awaitsFirstAnswer) {
             mark.get().setKnownToOperator(false);
         }
@@ -49,6 +57,13 @@ public final class OperatorContact {
         }
         awaitsFirstAnswer = false;
         accepted = false;
+        untold.detached(mayBeHeard);
+        mayBeHeard = false;
+    }
+
+    /** Handles the agent's termination signal. */
+    public void agentEnds() {
+        untold.agentEnds();
     }
 
     /** Returns whether this agent has had an operator, but none for that long. */

@@ -12,6 +12,7 @@ import dev.fusebox.core.member.EpochStatus;
 import dev.fusebox.core.member.Input;
 import dev.fusebox.core.member.Notice;
 import dev.fusebox.core.member.RemovalReason;
+import dev.fusebox.core.member.RollCallResult;
 import dev.fusebox.core.roster.Fate;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
@@ -49,6 +50,7 @@ public final class Supervision implements NoticeListener {
     private final SequencedMap<String, Group> groups = new LinkedHashMap<>();
     private final KeptAdvice advice;
     private final OperatorContact contact;
+    private final UntoldBurn untold;
 
     /** The supervisor that has stepped aside during this agent's life; empty for none. */
     private String asideProcess = "";
@@ -68,6 +70,9 @@ public final class Supervision implements NoticeListener {
 
         /** See {@link dev.fusebox.core.member.Member#contactNanos}. */
         long peerContactNanos(GroupEpoch epoch);
+
+        /** See {@link dev.fusebox.core.member.Member#rollCall}. */
+        RollCallResult rollCall(GroupEpoch epoch);
 
         void askOperator(List<ContactRequest> requests);
 
@@ -112,8 +117,13 @@ public final class Supervision implements NoticeListener {
         this.supervisors = new Supervisors(
                 (nanos, action) -> environment.scheduler().after(nanos, action), this::supervisorsChanged);
         this.hardLeases = new HardLeases(environment, supervisors);
-        this.contact = new OperatorContact(environment::asideMark, environment::nowNanos);
+        this.untold = new UntoldBurn(environment, supervisors, this::couldRestartAlone);
+        this.contact = new OperatorContact(environment::asideMark, environment::nowNanos, untold);
         this.advice = new KeptAdvice(contact);
+    }
+
+    private boolean couldRestartAlone() {
+        return advice.couldRestartAlone();
     }
 
     public MemberId self() {
@@ -211,7 +221,7 @@ public final class Supervision implements NoticeListener {
                     .build();
         }
         RunAdvice kept = environment.asideMark().isKnownToOperator()
-                ? advice.current()
+                ? advice.forKnownPod(untold.allAgree())
                 : advice.withoutOperatorAt(environment.nowNanos());
         return kept.getOperatorCounts() && !operatorSeesFailures()
                 ? kept.toBuilder().clearOperatorCounts().build()
@@ -351,7 +361,9 @@ public final class Supervision implements NoticeListener {
 
     @Override
     public void onNotice(Notice notice, long nowNanos) {
-        if (notice instanceof Notice.RemovedFromGroup) {
+        if (notice instanceof Notice.FuseBurnt) {
+            untold.callSoon();
+        } else if (notice instanceof Notice.RemovedFromGroup) {
             Group group = group(notice.groupEpoch().group());
             group.removed = true;
             group.barrier = BarrierStatus.getDefaultInstance();

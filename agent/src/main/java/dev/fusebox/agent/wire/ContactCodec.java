@@ -2,8 +2,10 @@ package dev.fusebox.agent.wire;
 
 import dev.fusebox.core.member.LastAnswer;
 import dev.fusebox.core.message.Message;
+import dev.fusebox.core.message.OutageStance;
 import dev.fusebox.core.roster.Roster;
 import dev.fusebox.core.time.Nanos;
+import dev.fusebox.proto.v1.Roll;
 import dev.fusebox.proto.v1.WitnessAnswer;
 import dev.fusebox.proto.v1.WitnessRequest;
 
@@ -43,6 +45,39 @@ public final class ContactCodec {
                 .setGroupEpoch(GroupCodec.encode(answer.groupEpoch()))
                 .setSentNanos(answer.sentNanos())
                 .build();
+    }
+
+    static Roll encode(Message.Roll roll) {
+        Roll.Builder wire = Roll.newBuilder()
+                .setGroupEpoch(GroupCodec.encode(roll.groupEpoch()))
+                .setRevision(roll.revision())
+                .setAnswer(roll.answer())
+                .setSentNanos(roll.sentNanos());
+        roll.entries()
+                .forEach(entry -> wire.addEntriesBuilder()
+                        .setStance(Roll.Stance.valueOf(entry.stance().name()))
+                        .setAgeMilliseconds(entry.ageMilliseconds()));
+        return wire.build();
+    }
+
+    static Message.Roll decode(Roll wire) {
+        FieldValidator.count("members", wire.getEntriesCount(), Roster.MAX_MEMBERS);
+        return new Message.Roll(
+                GroupCodec.decode(wire.getGroupEpoch()),
+                FieldValidator.positive("revision", wire.getRevision()),
+                wire.getAnswer(),
+                wire.getSentNanos(),
+                wire.getEntriesList().stream().map(ContactCodec::decode).toList());
+    }
+
+    private static Message.Roll.Entry decode(Roll.Entry wire) {
+        OutageStance stance = switch (wire.getStance()) {
+            case WAITS, UNRECOGNIZED -> OutageStance.WAITS;
+            case AGREES -> OutageStance.AGREES;
+            case GONE -> OutageStance.GONE;
+        };
+        return new Message.Roll.Entry(
+                stance, FieldValidator.inRange("age", wire.getAgeMilliseconds(), 0, Message.Roll.Entry.NEVER));
     }
 
     static Message.WitnessRequest decode(WitnessRequest wire) {

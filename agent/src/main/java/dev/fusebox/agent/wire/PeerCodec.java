@@ -49,6 +49,7 @@ public final class PeerCodec {
             case Message.ActivityReports reports -> frame.setActivityReports(HangCodec.encode(reports));
             case Message.WitnessRequest request -> frame.setWitnessRequest(ContactCodec.encode(request));
             case Message.WitnessAnswer answer -> frame.setWitnessAnswer(ContactCodec.encode(answer));
+            case Message.Roll roll -> frame.setRoll(ContactCodec.encode(roll));
             case PathBeat beat -> frame.setPathBeat(CounterDetectorCodec.encode(beat));
             case Gossip gossip -> frame.setGossip(CounterDetectorCodec.encode(gossip));
         }
@@ -77,6 +78,7 @@ public final class PeerCodec {
                         case ACTIVITY_REPORTS -> HangCodec.decode(frame.getActivityReports());
                         case WITNESS_REQUEST -> ContactCodec.decode(frame.getWitnessRequest());
                         case WITNESS_ANSWER -> ContactCodec.decode(frame.getWitnessAnswer());
+                        case ROLL -> ContactCodec.decode(frame.getRoll());
                         case BODY_NOT_SET -> throw FieldValidator.unknown("body");
                     });
         } catch (IllegalArgumentException malformed) {

@@ -3,6 +3,7 @@ package dev.fusebox.agent.supervisor;
 import dev.fusebox.agent.loop.DelayScheduler;
 import dev.fusebox.core.member.EpochStatus;
 import dev.fusebox.core.member.Input;
+import dev.fusebox.core.member.RollCallResult;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.proto.v1.ContactRequest;
@@ -16,6 +17,7 @@ public final class TestingAgent implements Supervision.Environment {
     final List<Input> inputs = new ArrayList<>();
     List<EpochStatus> epochs = List.of();
     boolean attached = true;
+    RollCallResult rollCall = RollCallResult.NONE;
     int changes;
     long nowNanos;
     long peerContactNanos = Long.MIN_VALUE;
@@ -59,6 +61,11 @@ public final class TestingAgent implements Supervision.Environment {
     @Override
     public long peerContactNanos(GroupEpoch epoch) {
         return peerContactNanos;
+    }
+
+    @Override
+    public RollCallResult rollCall(GroupEpoch epoch) {
+        return rollCall;
     }
 
     @Override

@@ -22,6 +22,7 @@ import dev.fusebox.core.hang.RankActivity;
 import dev.fusebox.core.hang.Vitals;
 import dev.fusebox.core.message.Evidence;
 import dev.fusebox.core.message.Message;
+import dev.fusebox.core.message.OutageStance;
 import dev.fusebox.core.message.ProbeReplyProof;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
@@ -95,6 +96,15 @@ class PeerCodecTest {
                 new Message.WitnessRequest(G, -5, 2, 10, 30_000),
                 new Message.Reliable(1, 1, new Message.Leave(List.of(G), "done", true)),
                 new Message.WitnessAnswer(G, -5),
+                new Message.Roll(
+                        G,
+                        2,
+                        true,
+                        -5,
+                        List.of(
+                                new Message.Roll.Entry(OutageStance.WAITS, Message.Roll.Entry.NEVER),
+                                new Message.Roll.Entry(OutageStance.AGREES, 1),
+                                new Message.Roll.Entry(OutageStance.GONE, 2_000))),
                 new Message.ProgressStatus(G, A, 1, Progress.UNKNOWN, PauseHistory.Pause.NONE, List.of()),
                 new Message.ProgressStatus(
                         G,

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Size;
+import java.util.List;
 
 /** What a new leader of the operator needs to keep the commands of two epochs apart. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -32,4 +33,8 @@ public final class FenceStatus {
     @Max(3_600_000)
     @JsonPropertyDescription("The hard lease that all these commands hold; 0 if one may hold none.")
     public Integer hardLeaseMilliseconds;
+
+    @Size(max = 4)
+    @JsonPropertyDescription("The nodes of some pods whose end would end every other command.")
+    public List<@Size(max = 253) String> witnessNodes;
 }

@@ -4,6 +4,7 @@ import dev.fusebox.core.fuse.Trigger;
 import dev.fusebox.core.hang.Diagnosis;
 import dev.fusebox.core.hang.Sample;
 import dev.fusebox.core.message.Message;
+import dev.fusebox.core.message.OutageStance;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.Roster;
@@ -90,6 +91,12 @@ public sealed interface Input {
 
     /** The hard lease needs a new contact. The pod's commands hold one of that length, or 0. */
     record ContactWanted(GroupEpoch groupEpoch, int heldMilliseconds) implements Input {}
+
+    /** No operator has heard of the epoch's end from this member, which asks whether the same holds for the others. */
+    record RollCalled(GroupEpoch groupEpoch, OutageStance own) implements Input {}
+
+    /** The agent is about to send its state to an operator. */
+    record OperatorMayHear() implements Input {}
 
     /** The application burns the fuse of a group. */
     record Signalled(String group, Trigger trigger, String reason) implements Input {}

@@ -137,11 +137,12 @@ public final class Member {
 
     /**
      * Returns whether the agent can exit: all connected peers have acknowledged all reliable messages, and no group
-     * needs this member to relay leaves.
+     * needs this member to relay leaves, or to say in a roll call that it is gone.
      */
     public boolean settled() {
         return peers.all().stream().allMatch(Peer::settled)
-                && groups.all().stream().noneMatch(g -> g.leaves().isRelaying());
+                && groups.all().stream()
+                        .noneMatch(g -> g.leaves().isRelaying() || g.rollCall().awaitsEchoOfEnd());
     }
 
     /** Returns the agent's current session. */
@@ -197,6 +198,11 @@ public final class Member {
     /** Returns the monotonic time of the last contact that witnesses have confirmed, or {@link Long#MIN_VALUE}. */
     public long contactNanos(GroupEpoch epoch) {
         return groups.find(epoch).map(g -> g.witnesses().contactNanos()).orElse(Long.MIN_VALUE);
+    }
+
+    /** Returns what the members of that epoch have answered since its burn. */
+    public RollCallResult rollCall(GroupEpoch epoch) {
+        return groups.find(epoch).map(g -> g.rollCall().result()).orElse(RollCallResult.NONE);
     }
 
     /** Returns whether this member has not left that epoch before its burn; empty if this session cannot know. */
@@ -268,6 +274,10 @@ public final class Member {
             case Input.HangDiagnosed diagnosed -> hangs.onDiagnosis(diagnosed.diagnosis());
             case Input.ContactWanted wanted ->
                 groups.find(wanted.groupEpoch()).ifPresent(g -> g.witnesses().ask(wanted.heldMilliseconds(), atNanos));
+            case Input.RollCalled called ->
+                groups.find(called.groupEpoch()).ifPresent(g -> g.rollCall().call(called.own(), atNanos));
+            case Input.OperatorMayHear _ ->
+                groups.all().forEach(g -> g.rollCall().stopAnswering());
             case Input.Signalled signal -> signalled(signal, nowNanos);
             case Input.ApplicationEnded ended -> {
                 self.applicationEnded();

@@ -110,6 +110,8 @@ final class MessageReceiver {
                 inForce(request.groupEpoch()).ifPresent(g -> g.witnesses().onRequest(from, request, atNanos));
             case Message.WitnessAnswer answer ->
                 inForce(answer.groupEpoch()).ifPresent(g -> g.witnesses().onAnswer(from, answer));
+            case Message.Roll roll ->
+                inForce(roll.groupEpoch()).ifPresent(g -> g.rollCall().onRoll(from, roll, atNanos));
             case PathBeat beat ->
                 inForce(beat.groupEpoch()).ifPresent(g -> g.feed().received(from, beat.heartbeat(), nowNanos));
             case Gossip gossip ->

@@ -32,6 +32,7 @@ public sealed interface Message
                 Message.Gossip,
                 Message.WitnessRequest,
                 Message.WitnessAnswer,
+                Message.Roll,
                 Message.ProgressStatus,
                 Message.ActivityReports {
 
@@ -210,6 +211,25 @@ public sealed interface Message
 
     /** Confirms the request that was sent at that time. */
     record WitnessAnswer(GroupEpoch groupEpoch, long sentNanos) implements Message {}
+
+    /**
+     * What the sender knows of all members while no operator has heard of their epoch's end.
+     *
+     * @param answer false for a question, which the receiver answers
+     * @param sentNanos the monotonic time at which the question was sent
+     * @param entries by the members' numbers in that revision
+     */
+    record Roll(GroupEpoch groupEpoch, long revision, boolean answer, long sentNanos, List<Entry> entries)
+            implements Message {
+        public Roll {
+            entries = List.copyOf(entries);
+        }
+
+        /** A member's stance, and how long ago it had told no operator. */
+        public record Entry(OutageStance stance, int ageMilliseconds) {
+            public static final int NEVER = Integer.MAX_VALUE;
+        }
+    }
 
     /** A heartbeat that carries its path, for the HeartbeatPath detector. */
     record PathBeat(GroupEpoch groupEpoch, PathHeartbeat heartbeat) implements Message {}

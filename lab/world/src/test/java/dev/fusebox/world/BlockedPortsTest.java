@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.rules.Limits;
 import dev.fusebox.world.cluster.FailurePolicy;
+import dev.fusebox.world.cluster.SimJob;
 import dev.fusebox.world.cluster.SimOwner;
 import dev.fusebox.world.cluster.UnattendedJob;
 import dev.fusebox.world.cluster.World;
@@ -16,14 +17,19 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A NetworkPolicy closes the agents' port in all pods of a running job, whose manifest states its ranks. */
+/** A NetworkPolicy closes the agents' port in all pods of a running job. */
 class BlockedPortsTest extends UnattendedScenario {
     private void startAndBlock(String profile, int pods) {
+        startAndBlock(profile, pods, false);
+    }
+
+    private void startAndBlock(String profile, int pods, boolean needsRanks) {
         world = new World(1, 6, UnattendedJob.GRANTS);
         world.run(Limits.WARM_UP_SECONDS);
         job = new UnattendedJob(
                 world, UnattendedJob.Shape.of(SimOwner.JOB, pods), profile, FailurePolicy.unlimited(SimOwner.JOB));
         job.job.statesRanksUnder = Optional.of(profile);
+        job.job.ignoresStatedRanks = needsRanks;
         job.job.saveSeconds = OptionalDouble.of(0.1);
         job.group.tolerationSeconds = Integer.MAX_VALUE;
         await(job::works, 60);
@@ -50,6 +56,17 @@ class BlockedPortsTest extends UnattendedScenario {
         System.out.printf("%d pods under %s step aside after %.0f s%n", pods, profile, world.now() - since);
         world.run(60);
         assertThat(actions("evicted")).as(world::timeline).hasSize(evictions);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"unattended", "training"})
+    void commandsThatNeedTheirRanksGetThemWithTheOrder(String profile) {
+        startAndBlock(profile, 3, true);
+
+        await(() -> IntStream.range(0, 3).allMatch(this::stepsAside), 150);
+
+        assertThat(job.group.pods()).allMatch(pod -> SimJob.ranksAside(pod) == 3);
+        expectAfter(60);
     }
 
     @Test

@@ -223,6 +223,21 @@ public record PodFact(
         return !ending && !finished;
     }
 
+    /**
+     * Returns whether its command may step aside after a restart of its container, if all members agree. That excludes a
+     * server whose controller answers a restart with new pods, because those step aside by themselves.
+     */
+    public boolean mayRestartAlone() {
+        return command.wrapped()
+                .filter(WrappedCommand::startsAlone)
+                .filter(it -> switch (it.comesBack()) {
+                    case NEVER -> false;
+                    case SOMETIMES -> true;
+                    case ALWAYS -> !command.rules().recreatesAllPods();
+                })
+                .isPresent();
+    }
+
     /** Returns whether the pod would get a Service's traffic if it had no mark. */
     public boolean isReadyByItself() {
         return live() && running && containers.start().ready();

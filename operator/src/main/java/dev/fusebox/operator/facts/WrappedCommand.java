@@ -12,6 +12,7 @@ import java.util.OptionalLong;
  * @param probeSeconds how long after the container's start its own probes can have passed; empty if it is ready
  * @param readinessProbe that of its container
  * @param hasBuiltInProfile whether its pod's own label names a built-in profile. No other pod starts by itself
+ * @param comesBack when the kubelet restarts its container in the same pod
  */
 public record WrappedCommand(
         String container,
@@ -19,15 +20,29 @@ public record WrappedCommand(
         boolean defaultRestarts,
         OptionalLong probeSeconds,
         Optional<ServerProbe> readinessProbe,
-        boolean hasBuiltInProfile) {
+        boolean hasBuiltInProfile,
+        ComesBack comesBack) {
+    /** The effect of a container's restart policy and rules. */
+    public enum ComesBack {
+        NEVER,
+        SOMETIMES,
+        ALWAYS
+    }
+
     /** Creates the fact for a container without probes. */
     public WrappedCommand(String container, Optional<RankReport> report, boolean defaultRestarts) {
-        this(container, report, defaultRestarts, OptionalLong.empty(), Optional.empty(), false);
+        this(container, report, defaultRestarts, OptionalLong.empty(), Optional.empty(), false, ComesBack.NEVER);
     }
 
     public WrappedCommand with(RankReport newer) {
         return new WrappedCommand(
-                container, Optional.of(newer), defaultRestarts, probeSeconds, readinessProbe, hasBuiltInProfile);
+                container,
+                Optional.of(newer),
+                defaultRestarts,
+                probeSeconds,
+                readinessProbe,
+                hasBuiltInProfile,
+                comesBack);
     }
 
     /** Returns whether its supervisor has said that only Fusebox can give it its rank. */

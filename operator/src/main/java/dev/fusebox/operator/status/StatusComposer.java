@@ -165,6 +165,7 @@ public final class StatusComposer {
         fence.milliseconds = known.fenceMilliseconds();
         fence.gracePeriodSeconds = known.gracePeriodSeconds();
         fence.hardLeaseMilliseconds = known.hardLeaseMilliseconds();
+        fence.witnessNodes = known.witnessNodes().isEmpty() ? null : known.witnessNodes();
         return fence;
     }
 }

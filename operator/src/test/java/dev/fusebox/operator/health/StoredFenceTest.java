@@ -37,7 +37,7 @@ class StoredFenceTest extends SupervisedGroupFixture {
         Set<String> hashes = IntStream.range(0, pods)
                 .mapToObj(number -> StoredFence.hash(uid(number)))
                 .collect(Collectors.toSet());
-        return Optional.of(new StoredFence(epoch, hashes, milliseconds, gracePeriodSeconds, 0));
+        return Optional.of(new StoredFence(epoch, hashes, milliseconds, gracePeriodSeconds, 0, List.of()));
     }
 
     @Test

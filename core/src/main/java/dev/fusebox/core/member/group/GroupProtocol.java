@@ -58,6 +58,7 @@ public final class GroupProtocol {
     private final ReportedFailures reported;
     private final VerdictBroadcast broadcast;
     private final LeaveTracker leaves;
+    private final RollCall rollCall;
     private final Witnesses witnesses;
     private final MemberEnds ends;
 
@@ -88,7 +89,8 @@ public final class GroupProtocol {
         this.isolation = new SelfIsolationDetector(
                 self.id(), monitors, verdicts, flapDamping, this::finalProbe, prober::roundLengthNanos, nowNanos);
         this.feed = new DetectorFeed(fuse, members, monitors, self, peers, out, nowNanos);
-        this.witnesses = new Witnesses(members, peers, fuse.persisted());
+        this.rollCall = new RollCall(self.id(), members, peers);
+        this.witnesses = new Witnesses(members, peers, rollCall, fuse.persisted());
         this.leaves = new LeaveTracker(self, members, fuseTable, verdicts, reported, isolation, peers, out);
         this.ends = new MemberEnds(self, this, host, verdicts, reported, fuseTable);
     }
@@ -123,6 +125,10 @@ public final class GroupProtocol {
 
     public Witnesses witnesses() {
         return witnesses;
+    }
+
+    public RollCall rollCall() {
+        return rollCall;
     }
 
     VerdictBroadcast broadcast() {

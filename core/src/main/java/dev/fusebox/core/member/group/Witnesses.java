@@ -27,6 +27,7 @@ public final class Witnesses {
 
     private final MembershipView members;
     private final PeerConnections peers;
+    private final RollCall rollCall;
     /** When the newest request was sent that each witness has answered. */
     private final Map<MemberId, Long> confirmedNanos = new HashMap<>();
 
@@ -47,7 +48,8 @@ public final class Witnesses {
         RESIGNED
     }
 
-    Witnesses(MembershipView members, PeerConnections peers, boolean restored) {
+    Witnesses(MembershipView members, PeerConnections peers, RollCall rollCall, boolean restored) {
+        this.rollCall = rollCall;
         this.restored = restored;
         this.members = members;
         this.peers = peers;
@@ -128,17 +130,22 @@ public final class Witnesses {
         }
     }
 
-    /** Returns when the last confirmed request was sent; {@link Long#MIN_VALUE} if there is none. */
+    /** Returns the time of the last contact, after a burn by the roll call; {@link Long#MIN_VALUE} if there is none. */
     public long contactNanos() {
-        return contactNanos;
+        return Math.max(contactNanos, rollCall.result().untoldNanos());
     }
 
-    /** Returns the answers that no further one follows. Only those count whose askers still need this witness. */
+    /**
+     * Returns the answers that no further one follows. Only those count whose askers still need this witness. An answer
+     * in the roll call may reach any member, so it counts for all.
+     */
     public List<LastAnswer> lastAnswers() {
         return given.isEmpty() || role == Role.RESIGNED
                 ? List.of()
                 : given.values().stream()
                         .filter(last -> !answers(last.member()))
+                        .map(last -> new LastAnswer(
+                                last.member(), last.request(), Math.max(last.atNanos(), rollCall.answeredNanos())))
                         .toList();
     }
 

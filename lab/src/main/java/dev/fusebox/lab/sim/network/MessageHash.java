@@ -50,6 +50,7 @@ public final class MessageHash {
             case Message.ProgressStatus status -> status.sequence();
             case Message.WitnessRequest request -> request.sentNanos();
             case Message.WitnessAnswer answer -> answer.sentNanos();
+            case Message.Roll roll -> roll.sentNanos();
             case Message.ActivityReports reports -> reports.reports().size();
             case Message.Gossip gossip -> {
                 long hash = gossip.groupEpoch().epoch();

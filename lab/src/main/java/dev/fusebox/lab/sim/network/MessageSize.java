@@ -20,6 +20,7 @@ public final class MessageSize {
     /** A typical report: an id and eight small numbers. */
     private static final int ACTIVITY = ID + 24;
 
+    private static final int ROLL_ENTRY = 5;
     private static final int PROOF = 3 + 557;
     private static final int FIXED64 = 1 + 8;
     private static final int GROUP_EPOCH_NUMBER = 2;
@@ -63,6 +64,10 @@ public final class MessageSize {
                         + varint(request.witnesses())
                         + varint(request.heldMilliseconds());
             case Message.WitnessAnswer answer -> groupEpoch(answer.groupEpoch()) + FIXED64;
+            case Message.Roll roll ->
+                groupEpoch(roll.groupEpoch())
+                        + FIXED64
+                        + ROLL_ENTRY * roll.entries().size();
             case Message.PathBeat beat ->
                 groupEpoch(beat.groupEpoch()) + ID * beat.heartbeat().path().size();
             case Message.ProgressStatus status ->

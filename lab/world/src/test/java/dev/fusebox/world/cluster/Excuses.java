@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Measures, from the world alone, the time that a job under Fusebox may lose against its twin. */
 public final class Excuses {
@@ -17,6 +18,9 @@ public final class Excuses {
     private static final int LIFELESS_SECONDS = 115;
 
     private static final int SIGNAL_SECONDS = 5;
+
+    /** An agent notices within this time that its stream to a lost operator is dead. */
+    private static final int DEAD_STREAM_SECONDS = 20;
 
     private final World world;
     private final UnattendedJob job;
@@ -30,11 +34,21 @@ public final class Excuses {
     private Optional<Pause> pause = Optional.empty();
     private boolean allSilent;
     private double sampledAt;
+    private double ledAt;
 
-    /** The two excuses. A fault of an agent or the operator has none. */
+    /** Whether the job has stopped working while an agent could take its stream to a leader for open. */
+    private Optional<Boolean> burnIsTold = Optional.empty();
+
+    /** The excuses. In all but the second and the last, going on could run a rank twice. */
     public enum Kind {
         FENCE,
-        SILENT_PAUSE
+        SILENT_PAUSE,
+        /** A restarted container waits for an operator that may have heard of the burn, or of a member's loss. */
+        TOLD_BURN,
+        /** An operator has heard a pod that now lacks it, and the pod may not be evicted. */
+        UNHEARD_POD,
+        /** A JobSet has two faults and one restart, which has covered both only in the twin. */
+        ONE_RESTART_FOR_TWO_FAULTS
     }
 
     private record Pause(double begunAt, int seconds, List<SimCommand> commands) {}
@@ -86,13 +100,25 @@ public final class Excuses {
         }
         pause.ifPresent(this::judgePause);
         allSilent = false;
+        ledAt = world.operators.leader().isPresent() ? world.now() : ledAt;
+        if (job.runningCommands() == job.group.replicas) {
+            burnIsTold = Optional.empty();
+        } else if (burnIsTold.isEmpty()) {
+            burnIsTold = Optional.of(world.now() - ledAt <= DEAD_STREAM_SECONDS);
+        }
         if (program.steadySeconds() > 0) {
             missedWitnesses.clear();
             return;
         }
         findMissedWitnesses();
         if (world.operators.leader().isEmpty()) {
+            if (restartedContainerLacksAgreement()) {
+                seconds.merge(Kind.TOLD_BURN, elapsed, Integer::sum);
+            }
             return;
+        }
+        if (unheardPodMustStay()) {
+            seconds.merge(Kind.UNHEARD_POD, elapsed, Integer::sum);
         }
         allSilent = missedWitnesses.isEmpty()
                 && job.job.referee.wentSilentAsAWhole()
@@ -111,13 +137,35 @@ public final class Excuses {
         }
     }
 
+    private boolean restartedContainerLacksAgreement() {
+        List<SimPod> members = world.pods.stream().filter(this::hasRunLastEpoch).toList();
+        return job.group.pods().stream().anyMatch(pod -> pod.restarts() > 0 && waitsAlthoughKnown(pod))
+                && (burnIsTold.orElse(false)
+                        || members.stream().anyMatch(pod -> !pod.isReachable() || pod.agentStarts > 1));
+    }
+
+    private boolean unheardPodMustStay() {
+        FailurePolicy policy = job.workload.policy;
+        boolean evictionEndsWorkload = job.group.owner.isJob()
+                && !policy.ignoresDisruptions()
+                && policy.backoffLimit() == 0
+                && job.workload.restarts() >= policy.maxRestarts();
+        return (job.group.refusesEvictions() || evictionEndsWorkload)
+                && job.group.pods().stream().anyMatch(pod -> pod.operatorBlocked && waitsAlthoughKnown(pod));
+    }
+
+    private static boolean waitsAlthoughKnown(SimPod pod) {
+        return pod.asideMark.isKnownToOperator() && !pod.asideMark.isSet();
+    }
+
     public Map<Kind, Integer> seconds() {
         return new EnumMap<>(seconds);
     }
 
     /** Returns the excuse that has held for minutes, and has no end of its own. */
     public Optional<Kind> lasting() {
-        return Optional.of(Kind.FENCE)
-                .filter(kind -> allSilent && seconds.getOrDefault(kind, 0) >= Program.TIMEOUT_SECONDS / 2);
+        return (allSilent ? Stream.of(Kind.FENCE, Kind.UNHEARD_POD) : Stream.of(Kind.UNHEARD_POD))
+                .filter(kind -> seconds.getOrDefault(kind, 0) >= Program.TIMEOUT_SECONDS / 2)
+                .findFirst();
     }
 }

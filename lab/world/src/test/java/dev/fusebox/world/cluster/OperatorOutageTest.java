@@ -167,17 +167,6 @@ class OperatorOutageTest {
     }
 
     @Test
-    void podThatAnOperatorHasHeardStartsNoCommandByItselfAfterItsContainerRestarts() {
-        UnattendedJob job = add(SimOwner.STATEFUL_SET);
-        awaitWork(90);
-        world.operators.loseAll(400);
-
-        program.crash(job.workload.pod(0), Crash.EXCEPTION);
-        assertNoCommandStarts(400);
-        await(job::works, 120);
-    }
-
-    @Test
     void othersFollowAPodThatNeverReachesTheOperatorAndCannotBeReplaced() {
         UnattendedJob job = add(SimOwner.JOB, "training", NEW_PODS);
         job.workload.onScheduled.add(pod -> pod.operatorBlocked = pod.index() == 1);

@@ -75,11 +75,27 @@ public final class ReplacementReferee {
         // If no two agents reach each other, neither they nor the operator can tell on which side the fault is.
         boolean alone = world.pods.stream().filter(SimPod::isReachable).count() == 1;
         boolean accused = alone && world.pods.stream().anyMatch(pod -> !pod.isReachable() && pod.reachesOperator());
-        world.pods.forEach(pod -> suspect.sample(pod, accused || !pod.isReachable()));
-        world.pods.forEach(pod -> unanswering.sample(pod, pod.agentStarts > 0 && (alone || !pod.isReachable())));
+        boolean even = isSplitEvenly();
+        world.pods.forEach(pod -> suspect.sample(pod, accused || even || !pod.isReachable()));
+        world.pods.forEach(
+                pod -> unanswering.sample(pod, pod.agentStarts > 0 && (alone || even || !pod.isReachable())));
         world.pods.forEach(
                 pod -> unheard.sample(pod, pod.agentStarts > 0 && !pod.isReplaceable() && !pod.reachesOperator()));
         allowed.sample(group, group.allowsActions());
+    }
+
+    /** Nor can they tell if the pods that reach the operator form two halves. */
+    private boolean isSplitEvenly() {
+        List<SimPod> heard = world.pods.stream()
+                .filter(pod -> pod.group == group && pod.isLive() && pod.reachesOperator())
+                .toList();
+        return heard.size() > 2
+                && heard.stream()
+                        .allMatch(pod -> 2
+                                        * heard.stream()
+                                                .filter(other -> other == pod || other.reaches(pod))
+                                                .count()
+                                == heard.size());
     }
 
     void onCrash(SimPod pod, Crash how) {
@@ -119,8 +135,8 @@ public final class ReplacementReferee {
     void onForcedDeletion(SimPod pod) {
         sample();
         forbid(!allowed.isRecent(group), "deleted by force against the owner's wish", pod);
-        boolean onlyObjectIsLeft = evictedAsLost.contains(pod) && pod.hasTerminated();
-        forbid(!isLost(pod) && !onlyObjectIsLeft, "deleted by force although not lost", pod);
+        boolean hasEnded = evictedAsLost.contains(pod) && !pod.applicationRuns();
+        forbid(!isLost(pod) && !hasEnded, "deleted by force although not lost", pod);
     }
 
     void onTaint(SimNode node) {

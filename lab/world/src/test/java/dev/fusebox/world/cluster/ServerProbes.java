@@ -27,9 +27,9 @@ final class ServerProbes {
     private record AgentProbe(long awaitGroupSeconds, int periodSeconds, int timeoutSeconds, int threshold) {
         static AgentProbe under(ServerSpec.Labels labels) {
             return switch (labels) {
-                case SERVING -> new AgentProbe(10, 1, 60, 1);
-                case BOTH -> new AgentProbe(Long.MAX_VALUE, 1, 60, 1);
-                case REPAIRING, NONE -> new AgentProbe(0, 1, 60, 1);
+                case SERVING -> new AgentProbe(10, 1, 3_600, 1);
+                case BOTH -> new AgentProbe(Long.MAX_VALUE, 1, 3_600, 1);
+                case REPAIRING, NONE -> new AgentProbe(0, 1, 3_600, 1);
             };
         }
     }

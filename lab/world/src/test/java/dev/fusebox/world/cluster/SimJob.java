@@ -1,5 +1,6 @@
 package dev.fusebox.world.cluster;
 
+import dev.fusebox.proto.v1.Roster;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -41,7 +42,7 @@ public final class SimJob {
     public Optional<String> statesRanksUnder = Optional.empty();
 
     /** Whether the commands need their ranks from Fusebox although their pods have that label. */
-    boolean ignoresStatedRanks;
+    public boolean ignoresStatedRanks;
 
     /** The pods whose commands survive SIGKILL. */
     public final Set<SimPod> unkillable = new HashSet<>();
@@ -201,5 +202,10 @@ public final class SimJob {
 
     boolean needsRanks() {
         return statesRanksUnder.isEmpty() || ignoresStatedRanks;
+    }
+
+    /** Returns among how many pods the pod's command has got a rank when it stepped aside. */
+    public static int ranksAside(SimPod pod) {
+        return pod.asideMark.ranks().map(Roster::getMembersCount).orElse(0);
     }
 }

@@ -1,6 +1,7 @@
 package dev.fusebox.world.cluster;
 
 import dev.fusebox.operator.rules.Limits;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -16,7 +17,7 @@ public final class SimServer {
     private double tickedAt;
     private int ticks;
     private double refusedRequests;
-    private double lostSeconds;
+    private final double[] lostSeconds = new double[ServerSpec.REPLICAS];
     private double wholeSeconds;
 
     /** Adds the server to a world that has just begun. Without labels, it removes the operator. */
@@ -42,7 +43,7 @@ public final class SimServer {
     public void beginToCount() {
         ticks = 0;
         refusedRequests = 0;
-        lostSeconds = 0;
+        Arrays.fill(lostSeconds, 0);
         for (ServerReplica replica : replicas) {
             replica.failedRequests = 0;
             replica.loadSeconds = spec.loadSeconds();
@@ -53,7 +54,9 @@ public final class SimServer {
         double seconds = world.now() - tickedAt;
         tickedAt = world.now();
         long answering = endpoints.stream().filter(ServerReplica::canAnswer).count();
-        lostSeconds += seconds * (replicas.size() - answering);
+        replicas.stream()
+                .filter(replica -> !endpoints.contains(replica) || !replica.canAnswer())
+                .forEach(replica -> lostSeconds[replica.number] += seconds);
         wholeSeconds = answering == replicas.size() ? wholeSeconds + seconds : 0;
         // The requests of skipped time fare as they would now.
         refusedRequests += Math.max(0, seconds * REQUESTS_PER_SECOND - 1)
@@ -86,7 +89,12 @@ public final class SimServer {
 
     /** Returns the sum of the times in which a replica was out of the Service, or could not answer. */
     public int lostSeconds() {
-        return (int) Math.round(lostSeconds);
+        return (int) Math.round(Arrays.stream(lostSeconds).sum());
+    }
+
+    /** Returns the same for one replica. */
+    public int lostSeconds(int replica) {
+        return (int) Math.round(lostSeconds[replica]);
     }
 
     /** Returns for how long all replicas have served. */

@@ -35,6 +35,8 @@ record Comparison(
     /** A job is better or worse if it loses this much less or more time than its twin. */
     private static final int SLACK_SECONDS = 180;
 
+    private static final int PROMISED_SECONDS = 600;
+
     private static final int LADDER_STEPS = 4;
 
     /** Five failures in a row, one that no count can tell from progress, and four moves. */
@@ -82,7 +84,13 @@ record Comparison(
         Excuses excuses = ours.excuses.orElseThrow();
         Side.Fate fate = ours.runUntil(() -> ours.now() > twin.now() + ladderSeconds(plot) + HOUR);
         if (fate != Side.Fate.COMPLETED) {
-            return of(plot, ours, twin, Verdict.NEVER_COMPLETES, OptionalInt.empty(), excuses.lasting());
+            return of(
+                    plot,
+                    ours,
+                    twin,
+                    Verdict.NEVER_COMPLETES,
+                    OptionalInt.empty(),
+                    excuses.lasting().or(() -> spentItsOnlyRestart(plot, ours)));
         }
         int later = ours.lostSeconds() - twin.lostSeconds();
         if (later <= SLACK_SECONDS) {
@@ -105,7 +113,15 @@ record Comparison(
                 excuses.seconds().entrySet().stream()
                         .max(Map.Entry.comparingByValue())
                         .map(Map.Entry::getKey)
-                        .filter(largest -> later <= SLACK_SECONDS + excused));
+                        .filter(largest -> later <= SLACK_SECONDS + excused
+                                || (later > boundSeconds(plot) && later <= boundSeconds(plot) + excused)));
+    }
+
+    private static Optional<Excuses.Kind> spentItsOnlyRestart(Plot plot, Side ours) {
+        return Optional.of(Excuses.Kind.ONE_RESTART_FOR_TWO_FAULTS)
+                .filter(_ -> plot.manifest() == Manifest.JOB_SET_WITH_ONE_RESTART
+                        && plot.events().size() > 1
+                        && ours.workload.hasFailed());
     }
 
     /**
@@ -191,6 +207,20 @@ record Comparison(
                 + plot.code().saveSeconds();
     }
 
+    /** Returns whether the job is at most ten minutes and one start later for each fault, or had to wait for the fence. */
+    boolean keepsThePromise() {
+        return passes() || (violations.isEmpty() && verdict == Verdict.LATER && !exceedsTheBound());
+    }
+
+    boolean exceedsTheBound() {
+        return laterSeconds.orElse(0) > boundSeconds(plot);
+    }
+
+    private static int boundSeconds(Plot plot) {
+        return plot.events().size() * (PROMISED_SECONDS + plot.code().startSeconds());
+    }
+
+    /** Returns whether the job is no worse, or has an excuse. CI asks this of its own seeds. */
     boolean passes() {
         return (verdict.compareTo(Verdict.NEVER_COMPLETES) < 0 || excuse.isPresent()) && violations.isEmpty();
     }

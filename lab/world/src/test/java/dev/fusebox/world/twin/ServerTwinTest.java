@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Compares servers with their twins. {@code -Dfusebox.world.servers=FIRST-LAST} chooses other seeds. A single seed is
+ * Compares servers with their twins. {@code -Dfusebox.world.servers=FIRST-LAST} chooses other seeds, which must keep the promised bound. A single seed is
  * printed with its timelines.
  */
 class ServerTwinTest {
@@ -49,7 +49,13 @@ class ServerTwinTest {
                 .toList();
 
         print(all);
-        new ExpectedFailures<>(MARKS).judge(all, one -> one.plot().seed(), ServerComparison::passes);
+        if (System.getProperty("fusebox.world.servers") == null) {
+            new ExpectedFailures<>(MARKS).judge(all, one -> one.plot().seed(), ServerComparison::passes);
+        } else {
+            assertThat(all.stream().filter(one -> !one.keepsThePromise()))
+                    .as("the seeds that break the promise")
+                    .isEmpty();
+        }
     }
 
     @ParameterizedTest

@@ -133,7 +133,7 @@ enum TwinFault {
 
     /** A fault needs a process that works, or a pod that lives, so that it misses neither side. */
     boolean hasTarget(Side side, int index) {
-        if (compareTo(DEAD_MOUNT) < 0 || this == UNKILLABLE) {
+        if (compareTo(DEAD_MOUNT) < 0 || this == UNKILLABLE || this == NODE_QUARANTINED) {
             return side.program.steadySeconds() > 0;
         }
         return compareTo(NODE_LOST) >= 0

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Compares jobs with their twins. {@code -Dfusebox.world.twins=FIRST-LAST} chooses other seeds, and {@code
+ * Compares jobs with their twins. {@code -Dfusebox.world.twins=FIRST-LAST} chooses other seeds, which must keep the promised bound, and {@code
  * -Dfusebox.world.profile} one profile. {@code -Dfusebox.world.own=true} keeps only the seeds with a fault of Fusebox,
  * and {@code -Dfusebox.world.manifest} gives all seeds one {@link Manifest}. A single seed is printed with its timelines.
  */
@@ -77,7 +77,14 @@ class TwinSeedsTest {
                 .toList();
 
         print(profile, all);
-        new ExpectedFailures<>(marks).judge(all, one -> one.plot().seed(), Comparison::passes);
+        if (System.getProperty("fusebox.world.twins") == null) {
+            new ExpectedFailures<>(marks).judge(all, one -> one.plot().seed(), Comparison::passes);
+        } else {
+            assertThat(all).isNotEmpty();
+            assertThat(all.stream().filter(one -> !one.keepsThePromise()))
+                    .as("the seeds that break the promise")
+                    .isEmpty();
+        }
     }
 
     /** A wait for room, a wait without an operator, and a hang beside a health checker. */
@@ -98,7 +105,7 @@ class TwinSeedsTest {
     }
 
     private static void print(String profile, List<Comparison> all) {
-        all.stream().filter(one -> !one.passes()).forEach(System.out::println);
+        all.stream().filter(one -> !one.passes() || one.excuse().isPresent()).forEach(System.out::println);
         System.out.println(all.size() + " seeds under " + profile + ": "
                 + all.stream()
                         .collect(Collectors.groupingBy(
@@ -114,6 +121,11 @@ class TwinSeedsTest {
         System.out.printf(
                 "passed, but: %d alike are over a minute later; %d that neither completes lose over ten minutes more%n",
                 count(all, Comparison.Verdict.ALIKE, 60), count(all, Comparison.Verdict.NEITHER_COMPLETES, 600));
+        System.out.println("later by more than ten minutes and one start for each fault: "
+                + all.stream()
+                        .filter(Comparison::exceedsTheBound)
+                        .map(one -> one.plot().seed())
+                        .toList());
         int[] later = all.stream()
                 .flatMapToInt(one -> one.laterSeconds().stream())
                 .sorted()

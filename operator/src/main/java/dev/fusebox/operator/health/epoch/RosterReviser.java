@@ -9,8 +9,10 @@ import dev.fusebox.operator.health.input.GroupPods;
 import dev.fusebox.operator.health.job.barrier.CommandBarrier;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.suspicion.MissingMember;
+import dev.fusebox.proto.v1.Fate;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Adds and removes the members of a group's running epoch as its pods come and go. Each change of the roster is a
@@ -49,7 +51,7 @@ public record RosterReviser(CurrentEpoch epoch, CommandBarrier barrier) {
     }
 
     /**
-     * Lets pods join and leave. Gives up an epoch that has no member left.
+     * Lets pods join and leave. Gives up an epoch that has no member left who could report its end.
      *
      * @param missing the members that have never answered their peers
      */
@@ -64,9 +66,27 @@ public record RosterReviser(CurrentEpoch epoch, CommandBarrier barrier) {
                 .map(epoch.takeover()::asMembersKnowIt)
                 .toList();
         members.revise(joining, leaving(now, missing));
-        if (members.isEmpty()) {
+        if (members.isEmpty() || hasOnlyNewcomers(now)) {
             epoch.giveUp();
         }
+    }
+
+    /**
+     * Returns whether the operator hears only new pods whose commands wait, and the others are too few to work. No
+     * member is then left that could report the burn.
+     */
+    private boolean hasOnlyNewcomers(Evaluation now) {
+        if (epoch.fuse() != Fuse.INTACT || epoch.spec().fate() == Fate.NONE) {
+            return false;
+        }
+        Predicate<PodFact> isHeard = pod -> epoch.reports().agentStates().isAttached(pod.uid());
+        List<PodFact> pods = now.candidates();
+        return pods.stream()
+                        .filter(isHeard)
+                        .allMatch(
+                                pod -> barrier.isWaiting(pod) && epoch.members().hasJoinedLate(pod.uid()))
+                && pods.stream().anyMatch(isHeard)
+                && pods.stream().filter(isHeard.negate()).count() < now.pods().minMembers();
     }
 
     /**

@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 
@@ -20,9 +21,15 @@ import java.util.UUID;
  * @param gracePeriodSeconds the longest termination grace period of these pods
  * @param hardLeaseMilliseconds a stricter limit that some jobs have: each command is killed this long after a peer or
  *     the operator last answered its pod, whatever the grace period; 0 if one of the commands may have no such limit
+ * @param witnessNodes the nodes of some pods whose end would end every other command of the epoch
  */
 public record StoredFence(
-        long epoch, Set<String> pods, long fenceMilliseconds, long gracePeriodSeconds, int hardLeaseMilliseconds) {
+        long epoch,
+        Set<String> pods,
+        long fenceMilliseconds,
+        long gracePeriodSeconds,
+        int hardLeaseMilliseconds,
+        List<String> witnessNodes) {
     /**
      * The characters of a hash, which hold 48 bits. 1000 pods then take 8 kB of the status, and one new pod in
      * 2<sup>38</sup> is mistaken for one of them.
@@ -32,11 +39,14 @@ public record StoredFence(
     /** A group with more pods stores no record. A new leader then waits as if one of the pods were missing. */
     public static final int MAX_PODS = 2_000;
 
+    /** One of so many nodes is very likely to survive. */
+    public static final int MAX_WITNESS_NODES = 4;
+
     /** Returns a record that also lists that UID. */
     public StoredFence with(String uid) {
         Set<String> all = new HashSet<>(pods);
         all.add(hash(uid));
-        return new StoredFence(epoch, all, fenceMilliseconds, gracePeriodSeconds, hardLeaseMilliseconds);
+        return new StoredFence(epoch, all, fenceMilliseconds, gracePeriodSeconds, hardLeaseMilliseconds, witnessNodes);
     }
 
     /** Returns the beginning of the UID's MD5, in Base64 for URLs. */

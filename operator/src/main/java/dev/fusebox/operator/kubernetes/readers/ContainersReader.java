@@ -8,6 +8,7 @@ import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.facts.Rerun;
 import dev.fusebox.operator.facts.RunOptions;
 import dev.fusebox.operator.facts.RunRules;
+import dev.fusebox.operator.facts.WrappedCommand.ComesBack;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
@@ -131,7 +132,7 @@ final class ContainersReader {
                 Optional.ofNullable(metadata.getDeletionTimestamp())
                         .flatMap(ContainersReader::instant)
                         .map(deadline -> new CommandFact.Deletion(deadline, graceSeconds)),
-                supervised.flatMap(spec -> WrappedCommandReader.read(metadata, spec, container)),
+                supervised.flatMap(spec -> WrappedCommandReader.read(metadata, spec, container, comesBack(spec))),
                 RunRules.NONE,
                 false,
                 false,
@@ -256,6 +257,15 @@ final class ContainersReader {
                         .flatMap(s -> s.getConditions().stream())
                         .anyMatch(c -> c.getType().equals("AllContainersRestarting") && "True".equals(c.getStatus()))
                 || comesBack(container, exitCode(end));
+    }
+
+    private ComesBack comesBack(Container container) {
+        if (comesBack(container, 0) && comesBack(container, 1)) {
+            return ComesBack.ALWAYS;
+        }
+        return comesBack(container, 1) || !container.getRestartPolicyRules().isEmpty()
+                ? ComesBack.SOMETIMES
+                : ComesBack.NEVER;
     }
 
     /** Returns whether the kubelet restarts the container after that exit code. */

@@ -24,6 +24,7 @@ import dev.fusebox.proto.v1.FirstError;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -63,7 +64,8 @@ public final class StatusReader {
                 HASH.matcher(stored.pods).results().map(MatchResult::group).collect(Collectors.toSet()),
                 number(stored.milliseconds),
                 number(stored.gracePeriodSeconds),
-                number(stored.hardLeaseMilliseconds));
+                number(stored.hardLeaseMilliseconds),
+                Objects.requireNonNullElse(stored.witnessNodes, List.of()));
     }
 
     /** Returns the epoch and fuse. */

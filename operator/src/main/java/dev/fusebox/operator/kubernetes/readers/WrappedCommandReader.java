@@ -38,7 +38,8 @@ final class WrappedCommandReader {
 
     private WrappedCommandReader() {}
 
-    static Optional<WrappedCommand> read(ObjectMeta pod, Container container, Optional<ContainerStatus> status) {
+    static Optional<WrappedCommand> read(
+            ObjectMeta pod, Container container, Optional<ContainerStatus> status, WrappedCommand.ComesBack comesBack) {
         if (!isWrapped(container)) {
             return Optional.empty();
         }
@@ -51,7 +52,8 @@ final class WrappedCommandReader {
                 ready ? OptionalLong.empty() : probeSeconds(container),
                 ServerProbeReader.read(container),
                 BuiltInProfile.named(LabelsAndAnnotations.labels(pod).getOrDefault(PROFILE_LABEL, ""))
-                        .isPresent()));
+                        .isPresent(),
+                comesBack));
     }
 
     /** Returns the options of any container that names {@code fusebox-run}, also one that no label has wrapped. */

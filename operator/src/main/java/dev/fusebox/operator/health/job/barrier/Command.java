@@ -46,6 +46,12 @@ final class Command {
      */
     Optional<Long> witnessedNanos = Optional.empty();
 
+    /** By when a witness has ended without a report. A roll call may outlast that, so it starts no hard lease's wait. */
+    Optional<Long> witnessEndedNanos = Optional.empty();
+
+    /** Whether the pod's container has restarted without a witness, so that its command may have stepped aside. */
+    boolean mayRunAside;
+
     /**
      * Whether the pod is gone, or is ending while a new pod has arrived. Kubernetes has then given the pod up, and the
      * job restarts without waiting for a witness, at the risk of an overlap.
@@ -79,6 +85,10 @@ final class Command {
     Command(PodFact pod, long epoch) {
         this.pod = pod;
         this.epoch = epoch;
+    }
+
+    Optional<Long> anyWitnessNanos() {
+        return witnessedNanos.or(() -> witnessEndedNanos);
     }
 
     String uid() {

@@ -16,7 +16,6 @@ import dev.fusebox.operator.health.model.PodUids;
 import dev.fusebox.operator.health.model.StoredFence;
 import dev.fusebox.proto.v1.ContactRequest;
 import dev.fusebox.proto.v1.Detection;
-import dev.fusebox.proto.v1.Fate;
 import dev.fusebox.proto.v1.LastAnswer;
 import dev.fusebox.proto.v1.Roster;
 import java.util.ArrayList;
@@ -44,9 +43,6 @@ import java.util.stream.Stream;
  * argument is in docs/develop/fence.md. Not thread-safe; time is an argument.
  */
 public final class CommandDeadlines implements Fence {
-    /** How long a report that a command runs stays valid. An agent repeats it every second after the epoch's end. */
-    private static final long RUNNING_REPORT_NANOS = 3_000_000_000L;
-
     private static final long FOR_EVER = Long.MAX_VALUE;
 
     private final String group;
@@ -55,6 +51,7 @@ public final class CommandDeadlines implements Fence {
     private final ConfirmedContacts contacts;
     private final Succession succession;
     private final CommandEvidence evidence;
+    private final EndedWitnesses endedWitnesses;
     private WorkingWitnesses witnesses;
     private Detection detection = Detection.getDefaultInstance();
     /** The hard lease that the spec asks for; 0 for none. */
@@ -81,6 +78,7 @@ public final class CommandDeadlines implements Fence {
         this.succession = new Succession(stored, nowNanos);
         this.witnesses = new WorkingWitnesses(group, 0, agentStates);
         this.evidence = new CommandEvidence(group, agentStates);
+        this.endedWitnesses = new EndedWitnesses(stored, evidence);
         this.supervised = stored.isPresent();
     }
 
@@ -122,6 +120,11 @@ public final class CommandDeadlines implements Fence {
     @Override
     public boolean mayStartAlone(PodFact pod) {
         return CommandEvidence.kubeletHasBegun(pod) && isNeverHeard(pod);
+    }
+
+    @Override
+    public boolean mayRunAside(PodFact pod) {
+        return mayStartAlone(pod) || (commands.get(pod.uid()) instanceof Command command && command.mayRunAside);
     }
 
     /** Returns whether the pod may start without an operator, and no leader is known to have heard it. */
@@ -176,7 +179,8 @@ public final class CommandDeadlines implements Fence {
                 .toList();
         // The next leader takes each stored pod for one that was heard, and an incomplete list would end its wait
         // early.
-        if (open.stream().anyMatch(command -> !command.podIsGone && isNeverHeard(command.pod))) {
+        if (open.stream()
+                .anyMatch(command -> !command.podIsGone && (command.mayRunAside || isNeverHeard(command.pod)))) {
             return Optional.empty();
         }
         // Pods whose supervisors only wait are stored too, because the next epoch may begin without a status write. The
@@ -193,7 +197,8 @@ public final class CommandDeadlines implements Fence {
                         .mapToInt(command -> command.heldMilliseconds)
                         .reduce((one, other) -> one == other ? one : 0)
                         .orElse(hardLeaseMilliseconds),
-                awaitsUnseenPod());
+                awaitsUnseenPod(),
+                open.isEmpty() ? List.of() : endedWitnesses.nodes());
     }
 
     /** Returns the pods whose commands may still run, except the members of the next epoch. */
@@ -239,7 +244,8 @@ public final class CommandDeadlines implements Fence {
     }
 
     private boolean isWitnessed(Command command) {
-        return command.witnessedNanos.isPresent() || hardLeaseEndNanos(command).isPresent();
+        return command.anyWitnessNanos().isPresent()
+                || hardLeaseEndNanos(command).isPresent();
     }
 
     /** Returns when the command has been killed even without a hard lease. */
@@ -251,7 +257,7 @@ public final class CommandDeadlines implements Fence {
     private long leaseEndNanos(Command command) {
         // When the witness came late, the fence time counts from half a detection timeout before the witness at the
         // earliest, because the pod may have been working until then.
-        long earliestNanos = command.witnessedNanos
+        long earliestNanos = command.anyWitnessNanos()
                 .map(at -> at - fenceTime.timeoutNanos() / 2)
                 .orElse(PAST);
         return command.fenceStartNanos
@@ -276,22 +282,11 @@ public final class CommandDeadlines implements Fence {
 
     /** Returns until when the command counts as running because its agent has said so. */
     private long reportedRunningUntilNanos(String uid) {
-        return lastHeardNanos(uid)
-                .filter(at -> agentStates.supervisors(uid).isRunning(group))
-                .map(at -> at + RUNNING_REPORT_NANOS)
-                .orElse(PAST);
-    }
-
-    /** Returns the time of the connected agent's last message, unless that came before the end of its epoch. */
-    private Optional<Long> lastHeardNanos(String uid) {
-        long fenceStartNanos = Optional.ofNullable(commands.get(uid))
-                .flatMap(c -> c.fenceStartNanos)
-                .orElse(PAST);
-        return agentStates
-                .connection(uid)
-                .filter(AgentStates.Connection::attached)
-                .map(AgentStates.Connection::lastMessageNanos)
-                .filter(at -> at >= fenceStartNanos);
+        return evidence.reportedRunningUntilNanos(
+                uid,
+                Optional.ofNullable(commands.get(uid))
+                        .flatMap(command -> command.fenceStartNanos)
+                        .orElse(PAST));
     }
 
     /**
@@ -422,6 +417,7 @@ public final class CommandDeadlines implements Fence {
     /** Records, for each command whose epoch is over, whether its pod is now certain to end it. */
     private void findWitnesses(FenceInput input) {
         witnesses.update(input);
+        endedWitnesses.update(input, witnesses::isWitness);
         List<Command> over = commands.values().stream()
                 .filter(command -> command.fenceStartNanos.isPresent())
                 .toList();
@@ -443,24 +439,24 @@ public final class CommandDeadlines implements Fence {
                 command.heldMilliseconds = contacts.heldMilliseconds(pod.uid(), command.epoch);
             }
             command.witnessedNanos = command.witnessedNanos.or(() -> witnessedNanos(command, input));
+            if (command.anyWitnessNanos().isEmpty()) {
+                command.witnessEndedNanos = endedWitnesses.endNanos(command, input, succession::isStored);
+            }
+            command.mayRunAside = evidence.mayRestartAside(command)
+                    && (command.mayRunAside
+                            || (pod.live() && pod.containers().restarts() > 0 && input.nodeOf(pod) == NodeState.READY));
             command.leftToKubernetes |= !pod.live() && hasNewPod;
         }
     }
 
     /** Returns since when the pod is certain to end its command; empty while that is open. */
     private Optional<Long> witnessedNanos(Command command, FenceInput input) {
-        String uid = command.uid();
-        Supervisor supervisor = evidence.supervisor(command.pod);
-        boolean idle = supervisor != Supervisor.RUNNING
-                && supervisor != Supervisor.EXPECTED
-                && lastHeardNanos(uid).isPresent();
-        // No witness is needed when the supervisor reports that no command runs, when the machine is off, or under fate
-        // None, where a failure stops no other member and commands have no lease.
-        if (idle || input.nodeOf(command.pod) == NodeState.OFF || input.spec().fate() == Fate.NONE) {
+        if (evidence.needsNoWitness(command, input)) {
             return command.fenceStartNanos;
         }
         return Optional.of(nowNanos)
-                .filter(now -> agentStates.burnt(uid, group, command.epoch) || witnesses.anyHasExcluded(command));
+                .filter(now ->
+                        agentStates.burnt(command.uid(), group, command.epoch) || witnesses.anyHasExcluded(command));
     }
 
     private boolean isReportedRunning(PodFact pod) {

@@ -86,7 +86,7 @@ public final class ConfirmedContacts {
     }
 
     /** Returns how long after its last confirmed contact a command with this hard lease has been killed. */
-    private static long fenceNanos(int leaseMilliseconds) {
+    static long fenceNanos(int leaseMilliseconds) {
         return leaseMilliseconds * 1_000_000L + MARGIN_NANOS;
     }
 

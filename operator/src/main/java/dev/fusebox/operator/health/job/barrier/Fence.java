@@ -26,6 +26,12 @@ public interface Fence {
     boolean mayStartAlone(PodFact pod);
 
     /**
+     * Returns whether the pod's command may run without a lease: it {@linkplain #mayStartAlone may start alone}, or its
+     * container has restarted, and no witness shows that the members of its epoch have not agreed to step aside.
+     */
+    boolean mayRunAside(PodFact pod);
+
+    /**
      * Returns whether the pod's command is certain to end by itself once the job stops, or goes on without the pod.
      * That takes a witness: a member that is in contact with the operator, and whose silence would make the pod end its
      * command. Without one, the pods may be cut off from the operator together, and still be working.

@@ -1,12 +1,14 @@
 package dev.fusebox.operator.health.job.barrier;
 
 import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.StoredFence;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -50,6 +52,9 @@ final class Succession {
      */
     private Optional<Long> sinceNanos;
 
+    /** When this leader first knew of the epoch's burn. Until a member has told it, a roll call renews hard leases. */
+    private Optional<Long> burntNanos = Optional.empty();
+
     private long epoch;
     /** Whether the epoch's members were still unknown at the last update. */
     private boolean lackedRoster;
@@ -85,6 +90,13 @@ final class Succession {
         } else if (!current.inherited() && !mayBeSuccessor) {
             sinceNanos = Optional.empty();
         }
+        boolean burnt = current.life().fuse() == Fuse.BURNT;
+        long knownNanos = epoch == 0
+                ? sinceNanos.orElse(input.now().nowNanos())
+                : input.now().nowNanos();
+        burntNanos = burntNanos
+                .filter(_ -> epoch == current.number())
+                .or(() -> Optional.of(knownNanos).filter(_ -> burnt));
         epoch = current.number();
         lackedRoster = current.lacksRoster();
         if (stored.isEmpty()) {
@@ -143,11 +155,19 @@ final class Succession {
                     // A hard lease ends the command even while it saves its work. Without one, the command of a deleted
                     // pod may also use the pod's whole grace period.
                     return fence.hardLeaseMilliseconds() > 0 && keepsHardLease
-                            ? ConfirmedContacts.afterWitnessNanos(fence.hardLeaseMilliseconds())
+                            ? afterHardLeaseNanos(fence.hardLeaseMilliseconds())
                             : Math.max(assumedNanos, Command.untilKillNanos(fence.gracePeriodSeconds()));
                 })
                 .orElse(assumedNanos);
         return sinceNanos.filter(since -> nowNanos - since < nanos).isPresent();
+    }
+
+    private long afterHardLeaseNanos(int leaseMilliseconds) {
+        long untilBurnNanos =
+                sinceNanos.flatMap(since -> burntNanos.map(at -> at - since)).orElse(0L);
+        return Math.max(
+                ConfirmedContacts.afterWitnessNanos(leaseMilliseconds),
+                untilBurnNanos + ConfirmedContacts.fenceNanos(leaseMilliseconds));
     }
 
     /**
@@ -156,7 +176,11 @@ final class Succession {
      * wait too early. It also returns none before the first epoch, and for more than {@link StoredFence#MAX_PODS} pods.
      */
     Optional<StoredFence> toStore(
-            Collection<PodFact> pods, long fenceNanos, int heldMilliseconds, boolean awaitsUnseenPod) {
+            Collection<PodFact> pods,
+            long fenceNanos,
+            int heldMilliseconds,
+            boolean awaitsUnseenPod,
+            List<String> witnessNodes) {
         Set<String> all = pods.stream().map(pod -> hash(pod.uid())).collect(Collectors.toCollection(HashSet::new));
         long grace = pods.stream()
                 .mapToLong(pod -> pod.command().gracePeriodSeconds())
@@ -177,7 +201,8 @@ final class Succession {
                         all,
                         TimeUnit.NANOSECONDS.toMillis(fenceNanos),
                         TimeUnit.NANOSECONDS.toSeconds(Command.graceNanos(grace)),
-                        held))
+                        held,
+                        witnessNodes))
                 .filter(fence -> epoch > 0 && all.size() <= StoredFence.MAX_PODS);
     }
 
@@ -186,7 +211,7 @@ final class Succession {
         return heard.contains(hash(uid));
     }
 
-    private boolean isStored(String uid) {
+    boolean isStored(String uid) {
         return stored.filter(fence -> fence.pods().contains(hash(uid))).isPresent();
     }
 

@@ -72,7 +72,7 @@ final class WorkingWitnesses {
         if (burn.isEmpty() && report.isPresent() && agentStates.hasFinished(pod, epoch.getGroup())) {
             finished.add(uid);
         }
-        if (!known.contains(uid) || finished.contains(uid)) {
+        if (!isWitness(uid)) {
             return;
         }
         if (burn.filter(its -> tookPart(uid, its)).isPresent()) {
@@ -108,6 +108,11 @@ final class WorkingWitnesses {
     /** Returns whether the pod was in the epoch's first member list, or has run a command in the epoch. */
     boolean knows(String uid) {
         return known.contains(uid);
+    }
+
+    /** Returns whether all other pods expect to keep hearing this one. */
+    boolean isWitness(String uid) {
+        return known.contains(uid) && !finished.contains(uid);
     }
 
     /** Returns whether a witness is connected to the operator, and still in the epoch. */

@@ -70,7 +70,7 @@ final class LostPodGuards {
      */
     private static boolean mayRunUnprotected(LostPodRule.Candidate it) {
         Observation seen = it.job().seen();
-        return seen.barrier().fence().mayStartAlone(it.pod())
+        return seen.barrier().fence().mayRunAside(it.pod())
                 && (it.pod().ending()
                         || it.nodeLease() != Lease.FRESH
                         || seen.livePods().stream().noneMatch(seen.commands()::waits));
@@ -111,8 +111,18 @@ final class LostPodGuards {
         return !seen.agents().isHeard(pod)
                 && !seen.barrier().fence().hasWitness(pod.uid())
                 && !hadWitness
+                && !holdsUpWaitingPods(pod, seen)
                 && !it.job().isPoweredOff(pod)
                 && ground != Ground.UNKILLABLE;
+    }
+
+    /** Returns whether the job cannot be working without the pods that wait, and only its kubelet may end this pod. */
+    private static boolean holdsUpWaitingPods(PodFact pod, Observation seen) {
+        return seen.barrier().fence().mayRunAside(pod)
+                && seen.livePods().stream()
+                                .filter(other -> !seen.commands().waits(other))
+                                .count()
+                        < seen.pods().minMembers();
     }
 
     /**

@@ -59,8 +59,14 @@ record LostPodWatch(Silences silences, Map<String, Ground> confirmed, Stopwatch 
         List<PodFact> started = pods.stream()
                 .filter(pod -> pod.injected() && (pod.running() || seen.agents().hasConnected(pod)))
                 .toList();
-        JobContact job =
-                JobContact.of(seen, attempts, verdicts, replica, silences.follow(seen, verdicts, started), started);
+        JobContact before = JobContact.of(seen, attempts, verdicts, replica, silences, started);
+        JobContact job = JobContact.of(
+                seen,
+                attempts,
+                verdicts,
+                replica,
+                silences.follow(seen, verdicts, started, before::nextRound),
+                started);
         List<Replacement> lost = new ArrayList<>();
         Map<String, Ground> certain = new HashMap<>();
         for (PodFact pod : pods) {

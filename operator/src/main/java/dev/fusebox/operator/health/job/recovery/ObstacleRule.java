@@ -63,21 +63,13 @@ enum ObstacleRule implements Rule<ObstacleRule.Start, Obstacle> {
             if (!matches) {
                 return Optional.empty();
             }
-            Roster.Builder ranks = Roster.newBuilder()
-                    .setGroupEpoch(GroupEpoch.newBuilder()
-                            .setGroup(seen.spec().key())
-                            .setEpoch(seen.epoch().number()
-                                    + (seen.epoch().phase().hasEpoch() ? 0 : 1)));
-            seen.livePods().stream()
-                    .filter(hasAddress)
-                    .forEach(pod -> ranks.addMembers(RankOrder.member(pod, seen.spec(), 1)));
             return Optional.of(new Obstacle(
                     this,
                     RunAdvice.Action.STEP_ASIDE,
                     "The workload allows no retry. " + RunRules.HOW_TO_GET_RESTARTS,
                     0,
                     false,
-                    Optional.of(ranks.build())));
+                    Optional.of(start.ranksOf(hasAddress))));
         }
     },
     /**
@@ -269,7 +261,7 @@ enum ObstacleRule implements Rule<ObstacleRule.Start, Obstacle> {
         }
     },
     /**
-     * When every agent reaches the operator but no other agent, the commands step aside. Otherwise a NetworkPolicy that
+     * When every agent reaches the operator but no other agent, the commands step aside, with their ranks if they need them. Otherwise a NetworkPolicy that
      * closes only the agents' port would keep a healthy job down. In a pair, one broken pod looks the same, so where pods
      * may be replaced, both are replaced first.
      */
@@ -290,17 +282,32 @@ enum ObstacleRule implements Rule<ObstacleRule.Start, Obstacle> {
                     && pods.stream()
                             .allMatch(pod ->
                                     commands.waits(pod) && seen.agents().isHeard(pod) && reachesNoPeer(pod, start))
-                    && commands.allStartAlone()
+                    && start.wrapped.stream().allMatch(pod -> canFollow(pod, commands))
                     && !(seen.mayReplacePods()
                             && pods.size() == 2
                             && pods.stream().anyMatch(commands::hasRun));
+            if (!matches) {
+                return Optional.empty();
+            }
             return Optional.of(new Obstacle(
-                            this,
-                            RunAdvice.Action.STEP_ASIDE,
-                            "The agents reach the operator but not each other, so the job runs unprotected. Allow the agents' port between its pods.",
-                            CUT_APART_SECONDS,
-                            true))
-                    .filter(_ -> matches);
+                    this,
+                    RunAdvice.Action.STEP_ASIDE,
+                    "The agents reach the operator but not each other, so the job runs unprotected. Allow the agents' port between its pods.",
+                    CUT_APART_SECONDS,
+                    true,
+                    Optional.of(start.ranksOf(_ -> true)).filter(_ -> start.needRanks())));
+        }
+
+        /**
+         * A new leader takes an unheard pod for one without a lease only if it names a built-in profile. A supervisor of
+         * 0.6.0 takes no ranks with the order.
+         */
+        private static boolean canFollow(PodFact pod, Commands commands) {
+            WrappedCommand command = pod.command().wrapped().orElseThrow();
+            return command.startsAlone()
+                    || (command.hasBuiltInProfile()
+                            && commands.reports(pod)
+                                    .allMatch(report -> report.getOptions().getNeedsRank()));
         }
 
         /** Only a group that may replace pods has them probed. */
@@ -357,6 +364,19 @@ enum ObstacleRule implements Rule<ObstacleRule.Start, Obstacle> {
         boolean hasEnough(Predicate<PodFact> counts) {
             return seen.livePods().stream().filter(counts).count()
                     >= seen.pods().minMembers();
+        }
+
+        /** Returns the ranks that an epoch of these live pods would give them. */
+        Roster ranksOf(Predicate<PodFact> members) {
+            Roster.Builder ranks = Roster.newBuilder()
+                    .setGroupEpoch(GroupEpoch.newBuilder()
+                            .setGroup(seen.spec().key())
+                            .setEpoch(seen.epoch().number()
+                                    + (seen.epoch().phase().hasEpoch() ? 0 : 1)));
+            seen.livePods().stream()
+                    .filter(members)
+                    .forEach(pod -> ranks.addMembers(RankOrder.member(pod, seen.spec(), 1)));
+            return ranks.build();
         }
 
         /** Returns whether a supervisor has said so. A command without a report gets no order to step aside. */

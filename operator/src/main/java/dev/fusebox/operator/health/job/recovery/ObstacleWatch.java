@@ -44,7 +44,8 @@ record ObstacleWatch(
         Set<String> unprotected = stillUnprotected(seen);
         Optional<Obstacle> current = wrapped.isEmpty() || !allHaveEnded
                 ? Optional.empty()
-                : rows.apply(new ObstacleRule.Start(seen, wrapped, unprotected, silences));
+                : halfFollowed(seen, wrapped)
+                        .or(() -> rows.apply(new ObstacleRule.Start(seen, wrapped, unprotected, silences)));
         Stopwatch lasted = (current.equals(found) ? unchanged : Stopwatch.STOPPED).runningIf(current.isPresent(), now);
         // A running pod occupies its node. When the job has run before, a pod that is only scheduled counts too,
         // because a controller may have recreated all pods, and they hold their nodes before any of them starts.
@@ -66,6 +67,13 @@ record ObstacleWatch(
                 withoutEpoch.runningIf(!seen.isIntact() && holdsNodes, now),
                 unprotected,
                 orders.follow(seen, cutApart ? wrapped : List.of()));
+    }
+
+    /** An order that some pods have followed stays in force for the others, because they need the same ranks. */
+    private Optional<Obstacle> halfFollowed(Observation seen, List<PodFact> wrapped) {
+        return inEffect.filter(obstacle -> obstacle.rule() == ObstacleRule.AGENTS_CUT_APART
+                && seen.livePods().stream().anyMatch(pod -> pod.command().aside())
+                && orders.follow(seen, List.of()).byPod().keySet().containsAll(PodUids.uids(wrapped)));
     }
 
     /** Returns whether all pods answer their peers, and the commands are about to follow one that lacks the operator. */

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 
 /**
@@ -26,13 +27,15 @@ import java.util.stream.Collectors;
  * @param silentSinceNanos since when those probes have failed
  * @param neverConnected the pods whose agents have not yet reached this leader of the operator
  * @param disconnectedSinceNanos since when the job has been down while the operator has not heard the pod
+ * @param replacedHalf in an even split, the half whose pods were replaced in vain, and which now probes the other
  */
 record Silences(
         Map<String, List<String>> probers,
         Map<String, Long> silentSinceNanos,
         Set<String> neverConnected,
-        Map<String, Long> disconnectedSinceNanos) {
-    static final Silences NONE = new Silences(Map.of(), Map.of(), Set.of(), Map.of());
+        Map<String, Long> disconnectedSinceNanos,
+        Set<String> replacedHalf) {
+    static final Silences NONE = new Silences(Map.of(), Map.of(), Set.of(), Map.of(), Set.of());
 
     /** A few probers are enough to find one that reaches the pod, and keep the traffic of a large group low. */
     private static final int MAX_PROBERS = 5;
@@ -41,8 +44,9 @@ record Silences(
      * Chooses the probers anew, and brings the times up to date.
      *
      * @param started the job's pods whose agents have started
+     * @param rounds see {@link JobContact#nextRound}
      */
-    Silences follow(Observation seen, Agents.Verdicts verdicts, List<PodFact> started) {
+    Silences follow(Observation seen, Agents.Verdicts verdicts, List<PodFact> started, ToIntFunction<PodFact> rounds) {
         Agents agents = seen.agents();
         List<String> heard = started.stream()
                 .filter(pod -> pod.live() && agents.isHeard(pod))
@@ -56,7 +60,10 @@ record Silences(
                 ? heard.stream().anyMatch(silentSinceNanos::containsKey)
                 : heard.size() > 2 && unaccused.size() == 1;
         // When one pod of a pair is lost, the survivor finds itself cut off and is accused too, but must still probe.
-        List<String> witnesses = unaccused.isEmpty() || disputed ? heard : unaccused;
+        List<String> usual = unaccused.isEmpty() || disputed ? heard : unaccused;
+        Set<String> half = replacedHalf(seen, started, heard, rounds);
+        List<String> witnesses =
+                half.isEmpty() ? usual : heard.stream().filter(half::contains).toList();
         Set<String> loneAccusers = loneAccusers(verdicts, heard);
         Map<String, List<String>> asking = new TreeMap<>();
         Map<String, Long> silent = new HashMap<>();
@@ -64,8 +71,13 @@ record Silences(
             String uid = pod.uid();
             // When a pod's heartbeats arrive, it is not probed, because a probe's new connection times out on a busy
             // node.
-            boolean suspected = !verdicts.watched().contains(uid)
-                    && (disputed || verdicts.accused().contains(uid) || loneAccusers.contains(uid) || isSilent(pod));
+            boolean suspected = half.isEmpty()
+                    ? !verdicts.watched().contains(uid)
+                            && (disputed
+                                    || verdicts.accused().contains(uid)
+                                    || loneAccusers.contains(uid)
+                                    || isSilent(pod))
+                    : !half.contains(uid);
             if (!agents.isHeard(pod) || (pod.live() && suspected)) {
                 List<String> peers = witnesses.stream()
                         .filter(other -> !other.equals(uid))
@@ -77,7 +89,28 @@ record Silences(
         }
         Set<String> stillStarting = PodUids.uids(
                 started.stream().filter(pod -> !agents.hasConnected(pod)).toList());
-        return new Silences(asking, silent, stillStarting, disconnected(seen, started));
+        return new Silences(asking, silent, stillStarting, disconnected(seen, started), half);
+    }
+
+    /**
+     * When half of the heard pods are silent to the other half, either may be at fault, as in a pair. So once the silent
+     * ones have had more replacements in a row, the halves change roles. That lasts until the other half is replaced.
+     */
+    private Set<String> replacedHalf(
+            Observation seen, List<PodFact> started, List<String> heard, ToIntFunction<PodFact> rounds) {
+        if (seen.isIntact() || !heard.containsAll(replacedHalf)) {
+            return Set.of();
+        }
+        Map<Boolean, List<PodFact>> bySilence = started.stream()
+                .filter(pod -> heard.contains(pod.uid()))
+                .collect(Collectors.partitioningBy(this::isSilent));
+        List<PodFact> silent = bySilence.getOrDefault(true, List.of());
+        List<PodFact> others = bySilence.getOrDefault(false, List.of());
+        boolean isTurnOfOthers = silent.size() > 1
+                && silent.size() == others.size()
+                && silent.stream().mapToInt(rounds).min().orElseThrow()
+                        > others.stream().mapToInt(rounds).max().orElseThrow();
+        return isTurnOfOthers ? PodUids.uids(silent) : replacedHalf;
     }
 
     /**

@@ -13,8 +13,8 @@ import java.util.stream.IntStream;
  * Decides when Fusebox gives up on a job that has run before, and whose commands now wait for an epoch that does not
  * begin. The job is then handed over. Each constant is one rule (row) of the {@link RecoveryTable}, with its own limit
  * on the {@link WaitClock}. When a hand-over has not helped, the next one waits twice as long, up to 45 minutes, so
- * that a lasting cause does not use up the workload's retries. A job that has worked is not handed over for lack of
- * room.
+ * that a lasting cause does not use up the workload's retries. A job that has worked waits for room for as long as
+ * those retries would have lasted without Fusebox.
  */
 enum WaitRule implements Rule<WaitRule.Wait, HandOver> {
     /**
@@ -136,6 +136,14 @@ enum WaitRule implements Rule<WaitRule.Wait, HandOver> {
                     && seen.podsWithoutRoom().anyMatch(pod -> !pod.scheduling().followsPeers() || handOvers > 0);
         }
 
+        /** Returns whether the program would have spent all retries of its workload on timeouts by now. */
+        boolean hasOutlastedRetries() {
+            List<PodFact> waiting =
+                    seen.livePods().stream().filter(seen.commands()::waits).toList();
+            return seconds >= LONGEST_SECONDS
+                    && !WorkloadLimits.survivesExits(waiting, seconds / PROGRAM_TIMEOUT_SECONDS);
+        }
+
         /** Returns what would have made the program time out without Fusebox, as a clause for the message. */
         Optional<String> blocker() {
             return seen.livePods().stream()
@@ -157,7 +165,7 @@ enum WaitRule implements Rule<WaitRule.Wait, HandOver> {
 
     Optional<HandOver> after(long firstSeconds, Wait wait) {
         if (wait.seconds < lengthOfWait(firstSeconds, wait.handOvers)
-                || wait.mustWaitForRoom()
+                || (wait.mustWaitForRoom() && !wait.hasOutlastedRetries())
                 || (wait.seconds < LONGEST_SECONDS && wait.stepsAsideSoon)) {
             return Optional.empty();
         }
@@ -167,6 +175,7 @@ enum WaitRule implements Rule<WaitRule.Wait, HandOver> {
                 .mapToDouble(handOvers -> lengthOfWait(firstSeconds, handOvers))
                 .sum();
         boolean isLast = wait.handOvers >= TRIES
+                && !wait.mustWaitForRoom()
                 && allWaits >= wait.seen.spec().remediation().maxSecondsWithoutProgress()
                 && WorkloadLimits.canBeGivenUp(wait.seen.livePods());
         return Optional.of(new HandOver(this, isLast ? HandOver.Manner.FINAL : HandOver.Manner.WAITERS_EXIT, why));

@@ -40,6 +40,12 @@ public final class WorkloadLimits {
                         : !restartsInPlace && rules.newPod().failuresLeft() >= exits);
     }
 
+    /** Returns whether the workload survives if all these pods exit that many times. */
+    static boolean survivesExits(List<PodFact> pods, long times) {
+        return holdsForAll(
+                pods, rules -> rules.newPod().failuresLeft() >= times * (rules.recreatesAllPods() ? 1 : pods.size()));
+    }
+
     /** Returns whether the workload ends when its commands exit with {@link HandOver#GIVEN_UP_CODE}. */
     static boolean canBeGivenUp(List<PodFact> pods) {
         return holdsForAll(pods, rules -> rules.fatalCodes().contains(HandOver.GIVEN_UP_CODE));

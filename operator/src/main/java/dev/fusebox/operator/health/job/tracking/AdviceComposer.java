@@ -58,6 +58,8 @@ final class AdviceComposer {
                 && wrapped.stream().noneMatch(pod -> mayRunWatchedRank(pod, spec.key(), agents));
         boolean newPodsStart =
                 WorkloadLimits.affordsNewPods(wrapped, false) && seen.commands().allStartAlone();
+        boolean restartAlone = wrapped.stream()
+                .allMatch(pod -> pod.mayRestartAlone() && pod.command().rules().size() > 0);
         return wrapped.stream()
                 .collect(Collectors.toMap(
                         PodFact::uid,
@@ -70,6 +72,7 @@ final class AdviceComposer {
                                         < pod.command().rules().size())
                                 .setUnheardExitCode(exitsWithoutOperator ? Exits.neutralCode(pod) : 0)
                                 .setUnheardSeconds(newPodsStart ? BEFORE_NEW_POD_SECONDS : WITHOUT_OPERATOR_SECONDS)
+                                .setRestartsAlone(restartAlone)
                                 .setNoRankWorks(noRankWorks && agents.hasFinished(pod, spec.key()))
                                 .build()));
     }

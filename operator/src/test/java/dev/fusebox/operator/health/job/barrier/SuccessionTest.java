@@ -21,6 +21,7 @@ import dev.fusebox.operator.facts.RunRules;
 import dev.fusebox.operator.facts.Scheduling;
 import dev.fusebox.operator.facts.WorkloadState;
 import dev.fusebox.operator.health.model.Fuse;
+import dev.fusebox.operator.health.model.StoredFence;
 import dev.fusebox.proto.v1.SupervisorReport.State;
 import java.time.Instant;
 import java.util.List;
@@ -38,6 +39,16 @@ class SuccessionTest {
     private static void assertAwaitsUnseenPodUntil(TestingFence job, long millis) {
         assertThat(job.at(millis - 1).evaluate().awaitsUnseenPod()).isTrue();
         assertThat(job.at(millis).evaluate().awaitsUnseenPod()).isFalse();
+    }
+
+    private static Optional<StoredFence> withWitnesses(Optional<StoredFence> record) {
+        return record.map(it -> new StoredFence(
+                it.epoch(),
+                it.pods(),
+                it.fenceMilliseconds(),
+                it.gracePeriodSeconds(),
+                it.hardLeaseMilliseconds(),
+                List.of("a", "b", "c", "d")));
     }
 
     /** Returns a group without an epoch, whose pod A was created that long before it. */
@@ -90,27 +101,27 @@ class SuccessionTest {
 
     @Test
     void leaderStoresItsPodsWithFenceTimeGracePeriodAndHardLease() {
-        assertThat(running().toStore()).isEqualTo(stored(14_000, 60, 0, A, B, C, D));
-        assertThat(leased().toStore()).isEqualTo(stored(14_000, 60, 30_000, A, B, C, D));
+        assertThat(running().toStore()).isEqualTo(withWitnesses(stored(14_000, 60, 0, A, B, C, D)));
+        assertThat(leased().toStore()).isEqualTo(withWitnesses(stored(14_000, 60, 30_000, A, B, C, D)));
     }
 
     @Test
     void hardLeaseIsNotStoredIfOneCommandMayLackIt() {
         TestingFence job = leasedAfterStart().says(A, supervisor(State.WAITING)).evaluate();
-        assertThat(job.toStore()).isEqualTo(stored(14_000, 60, 0, A, B, C, D));
+        assertThat(job.toStore()).isEqualTo(withWitnesses(stored(14_000, 60, 0, A, B, C, D)));
     }
 
     @Test
     void waitingPodIsStoredOnceItsSupervisorHasReported() {
         TestingFence job = running().add("waiting").add("unheard");
         job.attach("waiting", supervisor(State.WAITING)).evaluate();
-        assertThat(job.toStore()).isEqualTo(stored(14_000, 60, 0, A, B, C, D, "waiting"));
+        assertThat(job.toStore()).isEqualTo(withWitnesses(stored(14_000, 60, 0, A, B, C, D, "waiting")));
     }
 
     @Test
     void deletedPodIsStoredWhileItsCommandMayRun() {
         TestingFence job = running().at(10_000).delete(A, 60).lose(A);
-        assertThat(job.at(71_999).evaluate().toStore()).isEqualTo(stored(14_000, 60, 0, A, B, C, D));
+        assertThat(job.at(71_999).evaluate().toStore()).isEqualTo(withWitnesses(stored(14_000, 60, 0, A, B, C, D)));
         assertThat(job.at(72_000).evaluate().toStore()).isEqualTo(stored(14_000, 60, 0, B, C, D));
     }
 
@@ -128,6 +139,16 @@ class SuccessionTest {
                 IntStream.range(0, besideTheFour).mapToObj(Integer::toString).toArray(String[]::new);
         TestingFence job = successor(stored(14_000, 60, 0, gone)).evaluate();
         assertThat(job.toStore().isPresent()).isEqualTo(isStored);
+    }
+
+    @Test
+    void missingPodIsAwaitedForAHardLeaseAfterALateReportOfTheBurn() {
+        TestingFence job = new TestingFence(stored(14_000, 90, 30_000, A, GONE))
+                .inherit(1, Fuse.INTACT)
+                .replace(Mode.ENFORCE)
+                .evaluate();
+
+        assertAwaitsUnseenPodUntil(job.at(50_000).endEpoch().evaluate(), 81_000);
     }
 
     @Test

@@ -378,7 +378,7 @@ final class TestingFence {
     static Optional<StoredFence> stored(
             long fenceMillis, long gracePeriodSeconds, int hardLeaseMillis, String... uids) {
         Set<String> hashes = Set.of(uids).stream().map(StoredFence::hash).collect(Collectors.toSet());
-        return Optional.of(new StoredFence(1, hashes, fenceMillis, gracePeriodSeconds, hardLeaseMillis));
+        return Optional.of(new StoredFence(1, hashes, fenceMillis, gracePeriodSeconds, hardLeaseMillis, List.of()));
     }
 
     private static CommandFact command(boolean supervised, boolean running, Optional<CommandFact.Deletion> deletion) {

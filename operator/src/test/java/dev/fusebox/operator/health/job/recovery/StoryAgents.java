@@ -106,6 +106,11 @@ record StoryAgents(StoryJob job) implements Agents, Fence {
     }
 
     @Override
+    public boolean mayRunAside(PodFact pod) {
+        return mayStartAlone(pod);
+    }
+
+    @Override
     public boolean mayStartAlone(PodFact pod) {
         return pod.command().wrapped().filter(WrappedCommand::startsAlone).isPresent() && !hasConnected(pod);
     }

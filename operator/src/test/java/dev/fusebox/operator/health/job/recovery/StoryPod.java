@@ -88,7 +88,13 @@ final class StoryPod {
                         new RankReport(workload.needsRanks, workload.hasBuiltInProfile && !workload.needsRanks))
                 .filter(_ -> connected);
         Optional<WrappedCommand> command = Optional.of(new WrappedCommand(
-                        "app", report, true, probeSeconds, Optional.empty(), workload.hasBuiltInProfile))
+                        "app",
+                        report,
+                        true,
+                        probeSeconds,
+                        Optional.empty(),
+                        workload.hasBuiltInProfile,
+                        WrappedCommand.ComesBack.NEVER))
                 .filter(_ -> wrapped && supervised && !aside);
         OptionalInt comingBack = agentCrashes ? OptionalInt.of(1) : OptionalInt.empty();
         ContainerStart start =
