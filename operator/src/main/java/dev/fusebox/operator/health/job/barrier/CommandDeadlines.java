@@ -320,6 +320,9 @@ public final class CommandDeadlines implements Fence {
         followEpoch(input);
         reportedRevision = 0;
         now.byUid().keySet().forEach(uid -> readReports(uid, input.epoch().number()));
+        if (reportedRevision > 0) {
+            succession.onMemberHeard(nowNanos);
+        }
         now.pods().all().forEach(pod -> track(pod, input));
         if (!commands.isEmpty()) {
             List<Command> gone = commands.values().stream()

@@ -1,7 +1,6 @@
 package dev.fusebox.operator.health.job.barrier;
 
 import dev.fusebox.operator.facts.PodFact;
-import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.StoredFence;
 import java.time.Duration;
 import java.time.Instant;
@@ -52,8 +51,8 @@ final class Succession {
      */
     private Optional<Long> sinceNanos;
 
-    /** When this leader first knew of the epoch's burn. Until a member has told it, a roll call renews hard leases. */
-    private Optional<Long> burntNanos = Optional.empty();
+    /** When this leader first heard a member of the epoch. Until then, a roll call may renew hard leases. */
+    private Optional<Long> memberHeardNanos = Optional.empty();
 
     private long epoch;
     /** Whether the epoch's members were still unknown at the last update. */
@@ -90,13 +89,7 @@ final class Succession {
         } else if (!current.inherited() && !mayBeSuccessor) {
             sinceNanos = Optional.empty();
         }
-        boolean burnt = current.life().fuse() == Fuse.BURNT;
-        long knownNanos = epoch == 0
-                ? sinceNanos.orElse(input.now().nowNanos())
-                : input.now().nowNanos();
-        burntNanos = burntNanos
-                .filter(_ -> epoch == current.number())
-                .or(() -> Optional.of(knownNanos).filter(_ -> burnt));
+        memberHeardNanos = memberHeardNanos.filter(_ -> epoch == current.number());
         epoch = current.number();
         lackedRoster = current.lacksRoster();
         if (stored.isEmpty()) {
@@ -105,6 +98,10 @@ final class Succession {
             input.now().byUid().keySet().forEach(uid -> unseen.remove(hash(uid)));
         }
         hashes.keySet().retainAll(input.now().byUid().keySet());
+    }
+
+    void onMemberHeard(long nowNanos) {
+        memberHeardNanos = memberHeardNanos.or(() -> Optional.of(nowNanos));
     }
 
     private boolean isYoungerThanItsJob(FenceInput input) {
@@ -163,11 +160,12 @@ final class Succession {
     }
 
     private long afterHardLeaseNanos(int leaseMilliseconds) {
-        long untilBurnNanos =
-                sinceNanos.flatMap(since -> burntNanos.map(at -> at - since)).orElse(0L);
+        long untilHeardNanos = sinceNanos
+                .flatMap(since -> memberHeardNanos.map(at -> at - since))
+                .orElse(0L);
         return Math.max(
                 ConfirmedContacts.afterWitnessNanos(leaseMilliseconds),
-                untilBurnNanos + ConfirmedContacts.fenceNanos(leaseMilliseconds));
+                untilHeardNanos + ConfirmedContacts.fenceNanos(leaseMilliseconds));
     }
 
     /**

@@ -142,13 +142,14 @@ class SuccessionTest {
     }
 
     @Test
-    void missingPodIsAwaitedForAHardLeaseAfterALateReportOfTheBurn() {
-        TestingFence job = new TestingFence(stored(14_000, 90, 30_000, A, GONE))
-                .inherit(1, Fuse.INTACT)
+    void missingPodIsAwaitedForAHardLeaseAfterTheFirstReportOfAMember() {
+        TestingFence job = successor(stored(14_000, 90, 30_000, A, GONE))
                 .replace(Mode.ENFORCE)
                 .evaluate();
 
-        assertAwaitsUnseenPodUntil(job.at(50_000).endEpoch().evaluate(), 81_000);
+        job.at(50_000).attach(A, supervisor(State.WAITING)).burn(A).evaluate();
+
+        assertAwaitsUnseenPodUntil(job, 81_000);
     }
 
     @Test
