@@ -1092,6 +1092,14 @@ spec:
       name: Progress
       priority: 1
       type: string
+    - jsonPath: .status.problems[0].severity
+      name: Severity
+      priority: 0
+      type: string
+    - jsonPath: .status.problems[0].headline
+      name: Problem
+      priority: 0
+      type: string
     name: v1alpha1
     schema:
       openAPIV3Schema:
@@ -1988,13 +1996,13 @@ spec:
                       maxItems: 8
                       type: array
                     message:
-                      description: The cause, the notifications and the repair, in
-                        sentences.
+                      description: 'In sentences: what failed, the notifications,
+                        what Fusebox did, and the recovery.'
                       maxLength: 640
                       type: string
                     notifiedMembers:
-                      description: Members that reported the burn to the operator.
-                        Newest incident only.
+                      description: Members that reported the burn to the operator,
+                        without the failed ones.
                       maximum: 1000
                       minimum: 0
                       type: integer
@@ -2215,6 +2223,11 @@ spec:
                       description: The type of the condition that says the same, if
                         one does.
                       maxLength: 63
+                      type: string
+                    headline:
+                      description: What is wrong, in one sentence. That of the first
+                        problem is the group's headline.
+                      maxLength: 256
                       type: string
                     message:
                       description: What is wrong.

@@ -72,6 +72,14 @@ spec:
       name: "Progress"
       priority: 1
       type: "string"
+    - jsonPath: ".status.problems[0].severity"
+      name: "Severity"
+      priority: 0
+      type: "string"
+    - jsonPath: ".status.problems[0].headline"
+      name: "Problem"
+      priority: 0
+      type: "string"
     name: "v1alpha1"
     schema:
       openAPIV3Schema:

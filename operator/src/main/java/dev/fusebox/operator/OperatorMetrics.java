@@ -13,6 +13,7 @@ import dev.fusebox.operator.ingest.DropReason;
 import dev.fusebox.operator.kubernetes.GroupReconciler;
 import dev.fusebox.operator.leader.Leadership;
 import dev.fusebox.operator.loop.HubLoop;
+import dev.fusebox.operator.repair.Result;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.CounterWithCallback;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
@@ -181,6 +182,16 @@ final class OperatorMetrics implements AutoCloseable {
                 List.of("namespace", "group"),
                 gauge -> hub.all().forEach(group -> incidentEpoch(gauge, group)));
         gauge(
+                "fusebox_failuregroup_marked_pods",
+                "Pods of the group that Fusebox has marked unready, and so taken out of their Services.",
+                List.of("namespace", "group"),
+                gauge -> hub.all().forEach(group -> gauge.call(markedPods(group), namespace(group), name(group))));
+        gauge(
+                "fusebox_failuregroup_last_repair_timestamp_seconds",
+                "When this leader last repaired a pod or node of the group, in seconds since 1970. Absent before that.",
+                List.of("namespace", "group"),
+                gauge -> hub.all().forEach(group -> lastRepair(gauge, group)));
+        gauge(
                 "fusebox_group_hang_seconds",
                 "Time since the group's last progress while it hangs, with or without a named member; otherwise 0.",
                 List.of("namespace", "group"),
@@ -191,7 +202,7 @@ final class OperatorMetrics implements AutoCloseable {
                 "fusebox_failuregroup_lost_member_seconds_total",
                 "Duration of the group's interruptions, each multiplied by its members. Rises when one ends.",
                 hub,
-                group -> group.timeLost().memberSeconds());
+                group -> group.isService() ? 0 : group.timeLost().memberSeconds());
         groupCounter(
                 "fusebox_failuregroup_hung_seconds_total",
                 "Duration of the group's reported hangs that ended without a burn. Rises when one ends.",
@@ -258,6 +269,17 @@ final class OperatorMetrics implements AutoCloseable {
 
     private static String name(GroupState group) {
         return group.key().substring(group.key().indexOf('/') + 1);
+    }
+
+    private static long markedPods(GroupState group) {
+        return group.selected().stream().filter(pod -> pod.mark().isPresent()).count();
+    }
+
+    private static void lastRepair(GaugeWithCallback.Callback gauge, GroupState group) {
+        group.remediation().done().stream()
+                .filter(done -> done.result().equals(Result.DONE.outcome()))
+                .findFirst()
+                .ifPresent(done -> gauge.call(done.at().getEpochSecond(), namespace(group), name(group)));
     }
 
     /** Has no sample for a withdrawn incident, because an alert counts the changes of this value. */

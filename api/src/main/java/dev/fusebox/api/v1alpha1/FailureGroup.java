@@ -53,6 +53,8 @@ import java.util.List;
         priority = 1)
 @AdditionalPrinterColumn(name = "Last-Action", jsonPath = ".status.lastAction.action", type = Type.STRING, priority = 1)
 @AdditionalPrinterColumn(name = "Age", jsonPath = ".metadata.creationTimestamp", type = Type.DATE)
+@AdditionalPrinterColumn(name = "Severity", jsonPath = ".status.problems[0].severity", type = Type.STRING)
+@AdditionalPrinterColumn(name = "Problem", jsonPath = ".status.problems[0].headline", type = Type.STRING)
 @JsonDeserialize(using = FailureGroupDeserializer.class)
 public final class FailureGroup extends CustomResource<FailureGroupSpec, FailureGroupStatus> implements Namespaced {
     private static final long serialVersionUID = 1L;

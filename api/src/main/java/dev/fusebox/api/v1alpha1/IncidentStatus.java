@@ -56,7 +56,7 @@ public final class IncidentStatus {
     public Long resumedStep;
 
     @Size(max = 640)
-    @JsonPropertyDescription("The cause, the notifications and the repair, in sentences.")
+    @JsonPropertyDescription("In sentences: what failed, the notifications, what Fusebox did, and the recovery.")
     public String message;
 
     @JsonPropertyDescription("Under fusebox-run: the error of the command that failed first.")
@@ -68,7 +68,7 @@ public final class IncidentStatus {
 
     @Min(0)
     @Max(1_000)
-    @JsonPropertyDescription("Members that reported the burn to the operator. Newest incident only.")
+    @JsonPropertyDescription("Members that reported the burn to the operator, without the failed ones.")
     public Integer notifiedMembers;
 
     @Min(0)

@@ -20,6 +20,10 @@ public final class ProblemStatus {
     @JsonPropertyDescription("The type of the condition that says the same, if one does.")
     public String condition;
 
+    @Size(max = 256)
+    @JsonPropertyDescription("What is wrong, in one sentence. That of the first problem is the group's headline.")
+    public String headline;
+
     @Size(max = 1024)
     @JsonPropertyDescription("What is wrong.")
     public String message;

@@ -38,7 +38,9 @@ final class CrdDocument {
             "Suspected",
             "Allowed",
             "Last-Action",
-            "Progress");
+            "Progress",
+            "Severity",
+            "Problem");
     private static final Map<String, String> KEYS =
             Map.of("conditions", "type", "suspects", "podUID", "incidents", "id");
 

@@ -32,7 +32,18 @@ class CrdTest {
                         .filter(c -> c.getPriority() == 0)
                         .map(CustomResourceColumnDefinition::getName))
                 .containsExactly(
-                        "Fuse", "Epoch", "Members", "Healthy", "Mode", "Ready", "Reason", "Type", "Step", "Age");
+                        "Fuse",
+                        "Epoch",
+                        "Members",
+                        "Healthy",
+                        "Mode",
+                        "Ready",
+                        "Reason",
+                        "Type",
+                        "Step",
+                        "Age",
+                        "Severity",
+                        "Problem");
         assertThat(CrdDocument.generated().getSpec().getVersions().get(0).getAdditionalPrinterColumns().stream()
                         .filter(c -> c.getPriority() == 1)
                         .map(CustomResourceColumnDefinition::getName))

@@ -99,7 +99,7 @@ class IncidentTimelineTest extends Scenario {
     private static void removeDetails(JsonNode status) {
         ((ObjectNode) status).remove("runTime");
         status.path("incidents")
-                .forEach(incident -> ((ObjectNode) incident).remove(List.of("how", "members", "timeline")));
+                .forEach(incident -> ((ObjectNode) incident).remove(List.of("how", "members", "timeline", "message")));
     }
 
     private List<JsonNode> writesWithin(int seconds) {

@@ -207,6 +207,11 @@ public record GroupState(
         return selected.size() == 2 && selected.stream().allMatch(pod -> blindLinks.containsKey(pod.uid()));
     }
 
+    /** Returns whether the group is a clustered service, which goes on when a member fails. */
+    public boolean isService() {
+        return type.filter(GroupType::isService).isPresent();
+    }
+
     /** Returns the epoch and fuse. */
     public EpochState life() {
         return new EpochState(epoch, fuse);

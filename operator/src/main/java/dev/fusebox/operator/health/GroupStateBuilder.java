@@ -11,7 +11,6 @@ import dev.fusebox.operator.health.epoch.EpochMembers;
 import dev.fusebox.operator.health.epoch.EpochReports;
 import dev.fusebox.operator.health.epoch.GroupPhase;
 import dev.fusebox.operator.health.epoch.WaitReason;
-import dev.fusebox.operator.health.incident.Incident;
 import dev.fusebox.operator.health.incident.IncidentTracker;
 import dev.fusebox.operator.health.incident.TimeLost;
 import dev.fusebox.operator.health.input.Evaluation;
@@ -101,11 +100,19 @@ final class GroupStateBuilder {
         Optional<RemediationView.Stall> unschedulable =
                 unschedulablePods.update(selected, now.pods().minMembers(), interrupted, now.nowNanos());
         List<String> present = members.stream().filter(reports::isPresent).toList();
-        List<Incident> kept = incidents.describe();
         // A member counts as well only if it is present in an epoch that runs without a failure, and has no case.
         Set<String> well = uids(present, uid -> epoch.fuse() == Fuse.INTACT && !cases.isOpen(uid));
         Availability memberAvailability = availability.update(
-                now, spec, well, kept, unreplaced, node -> nodes.apply(node).isSilent());
+                now,
+                spec,
+                well,
+                incidents.describe(),
+                unreplaced,
+                node -> nodes.apply(node).isSilent());
+        // While a new leader of the operator learns the epoch's state, it cannot tell whether the group is whole.
+        if (epoch.phase() != GroupPhase.TAKING_OVER) {
+            incidents.observeMembers(isWhole(well, memberAvailability, now), now.nowNanos());
+        }
         return new GroupState(
                 spec.key(),
                 spec.generation(),
@@ -119,7 +126,7 @@ final class GroupStateBuilder {
                 missing,
                 suspicions.all(),
                 blindLinks(suspicions, selected, now),
-                kept,
+                incidents.describe(),
                 cases.open(),
                 survivorsToReplace(),
                 epoch.fuse() == Fuse.INTACT ? "" : waiting.what(),
@@ -134,6 +141,12 @@ final class GroupStateBuilder {
                 memberAvailability,
                 spec.type(),
                 ignored);
+    }
+
+    private static boolean isWhole(Set<String> well, Availability availability, Evaluation now) {
+        int wanted =
+                Math.max(now.pods().selected().size(), availability.wanted().orElse(1));
+        return well.size() >= wanted && availability.startups().isEmpty() && !availability.afterFailure();
     }
 
     private Map<String, List<String>> blindLinks(SuspicionAggregator suspicions, List<PodFact> pods, Evaluation now) {

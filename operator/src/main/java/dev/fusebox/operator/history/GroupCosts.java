@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -71,7 +72,12 @@ final class GroupCosts {
         }
         pods.forEach(pod -> nodeOfPod.put(pod.uid(), pod.node()));
         state.incidents().stream().findFirst().ifPresent(incident -> onIncident(incident, pods, nowNanos));
-        onTimeLost(state.timeLost(), nowNanos);
+        // A service goes on while its epoch is interrupted, so it loses no time.
+        if (state.isService()) {
+            lost = state.timeLost().with(Optional.empty());
+        } else {
+            onTimeLost(state.timeLost(), nowNanos);
+        }
     }
 
     /** Removes and returns the charges that have waited long enough. */

@@ -14,19 +14,18 @@ import dev.fusebox.proto.v1.FirstError;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Composes the incidents of a status, each with a sentence that explains the burn. The newest also has its figures,
- * from which the next leader continues. An older one changes only when it gets its first repair.
+ * Composes the incidents of a status, each with its {@link IncidentStory}. The next leader continues from the newest.
+ * An older one changes only when it gets its first repair.
  */
 final class IncidentComposer {
     private static final int MAX_INCIDENTS = 5;
     private static final int MAX_PODS = 32;
     private static final int MAX_MESSAGE_LENGTH = 640;
     private static final String NO_ACTION = "None";
-    private static final String NO_REPAIR = " No repair was made";
 
     private IncidentComposer() {}
 
@@ -42,16 +41,21 @@ final class IncidentComposer {
         Optional<IncidentStatus> newest = burn.withdrawn() ? Optional.empty() : Optional.of(newest(id, burn));
         List<IncidentStatus> incidents = Stream.concat(
                         newest.stream(),
-                        known.stream().filter(i -> !i.id.equals(id)).map(IncidentComposer::earlier))
+                        known.stream().filter(i -> !i.id.equals(id)).map(i -> earlier(i, state)))
                 .limit(MAX_INCIDENTS)
                 .toList();
         IncidentRepairs repairs =
                 new IncidentRepairs(incidents, state.remediation().done());
         for (IncidentStatus incident : incidents) {
             if (incident.id.equals(id)) {
-                addOutcome(incident, repairs.of(incident), forbidden(burn, state), burn.rule(), existing);
+                Optional<RemediationView.Done> done = repairs.of(incident);
+                addOutcome(incident, done, forbidden(burn, state), existing);
+                String notes = (burn.rule() + " "
+                                + done.map(RemediationView.Done::note).orElse(""))
+                        .strip();
+                incident.message = message(incident, state, notes, existing.map(stored -> stored.message));
             } else if (NO_ACTION.equals(incident.action)) {
-                repairs.of(incident).ifPresent(done -> addLateRepair(incident, done));
+                repairs.of(incident).ifPresent(done -> addLateRepair(incident, done, state));
             }
         }
         return incidents;
@@ -78,7 +82,6 @@ final class IncidentComposer {
             IncidentStatus incident,
             Optional<RemediationView.Done> done,
             Optional<String> forbidden,
-            String rule,
             Optional<IncidentStatus> existing) {
         incident.action = done.map(RemediationView.Done::action)
                 .or(() -> existing.map(s -> s.action))
@@ -87,26 +90,22 @@ final class IncidentComposer {
                 .or(() -> forbidden.filter(reason -> NO_ACTION.equals(incident.action)))
                 .or(() -> existing.map(s -> s.result))
                 .orElse(null);
-        String sentences = sentence(incident);
-        List<String> notes = Stream.concat(Stream.of(rule), done.map(RemediationView.Done::note).stream())
-                .filter(note -> !note.isEmpty())
-                .toList();
-        // A new leader may not know the notes, and keeps a stored message that says all that it knows.
-        incident.message = existing.map(stored -> stored.message)
-                .filter(stored -> stored.startsWith(sentences) && notes.stream().allMatch(stored::contains))
-                .orElseGet(() -> withNote(sentences, String.join(" ", notes)));
     }
 
-    /** An older incident has its figures only in its message, so only the last sentence is replaced. */
-    private static void addLateRepair(IncidentStatus incident, RemediationView.Done done) {
-        int end = incident.message.lastIndexOf(NO_REPAIR);
-        String kept = end < 0 ? incident.message : incident.message.substring(0, end);
+    private static void addLateRepair(IncidentStatus incident, RemediationView.Done done, GroupState state) {
         incident.action = done.action();
-        incident.message = withNote(kept + repair(done.action(), done.result()), done.note());
+        incident.result = done.result();
+        incident.message = message(incident, state, done.note(), Optional.ofNullable(incident.message));
+        // Only the newest incident keeps its result.
+        incident.result = null;
     }
 
-    private static String withNote(String sentences, String note) {
-        String message = note.isEmpty() ? sentences : sentences + " " + note;
+    /** Returns the story, with its notes in a second line. A new leader may know no notes, and keeps the stored ones. */
+    private static String message(IncidentStatus incident, GroupState state, String notes, Optional<String> stored) {
+        Stream<String> second =
+                notes.isEmpty() ? stored.stream().flatMap(String::lines).skip(1) : Stream.of(notes);
+        String message = Stream.concat(Stream.of(new IncidentStory(incident, state).text()), second)
+                .collect(Collectors.joining("\n"));
         return message.substring(0, Math.min(message.length(), MAX_MESSAGE_LENGTH));
     }
 
@@ -158,7 +157,7 @@ final class IncidentComposer {
         return status;
     }
 
-    private static IncidentStatus earlier(IncidentStatus burn) {
+    private static IncidentStatus earlier(IncidentStatus burn, GroupState state) {
         IncidentStatus incident = new IncidentStatus();
         incident.id = burn.id;
         incident.epoch = burn.epoch;
@@ -173,7 +172,12 @@ final class IncidentComposer {
         incident.firstError = burn.firstError;
         incident.podUIDs = burn.podUIDs;
         incident.action = burn.action;
-        incident.message = burn.message == null ? sentence(burn) : burn.message;
+        incident.notifiedMembers = burn.notifiedMembers;
+        // The rule that blocked a repair is left out, because an earlier incident no longer waits for it.
+        boolean wasBlocked = NO_ACTION.equals(burn.action) && burn.result != null;
+        incident.message = burn.message == null || wasBlocked
+                ? message(incident, state, "", Optional.ofNullable(burn.message))
+                : burn.message;
         return incident;
     }
 
@@ -190,22 +194,6 @@ final class IncidentComposer {
                 .flatMap(d -> d.blockedBy().stream())
                 .findFirst()
                 .map(Reason::text);
-    }
-
-    private static String sentence(IncidentStatus burn) {
-        String soon = burn.detectionMilliseconds == null
-                ? ""
-                : ", a median of " + burn.detectionMilliseconds + " ms after the first suspicion";
-        String notified = burn.notifiedMembers == null
-                ? ""
-                : " " + burn.notifiedMembers + (burn.notifiedMembers == 1 ? " member was" : " members were")
-                        + " notified" + soon + ".";
-        return burnt(burn.cause) + notified + repair(burn.action, burn.result);
-    }
-
-    private static String repair(@Nullable String action, @Nullable String result) {
-        String done = action == null || NO_ACTION.equals(action) ? NO_REPAIR : " The repair was " + action;
-        return done + (result == null ? "." : " (" + result + ").");
     }
 
     /** Returns the sentence that names the cause of a burn. */

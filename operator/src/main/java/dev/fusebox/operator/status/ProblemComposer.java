@@ -1,5 +1,6 @@
 package dev.fusebox.operator.status;
 
+import dev.fusebox.api.v1alpha1.IncidentStatus;
 import dev.fusebox.api.v1alpha1.ProblemStatus;
 import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.health.GroupState;
@@ -15,8 +16,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Composes {@code status.problems}, the one list that the plugin and the page show. Present trouble comes first. It
- * repeats the conditions' messages, so it seldom causes a status write of its own. {@link SetUpProblems} follow. Pure.
+ * Composes {@code status.problems}. Its first entry is the one answer to how a group is now: {@code kubectl get}, the
+ * plugin and the page all show its severity and its headline. Present trouble comes first. It repeats the conditions'
+ * messages, so it seldom causes a status write of its own. {@link SetUpProblems} follow. Pure.
  */
 final class ProblemComposer {
     private static final int MAX_PROBLEMS = 16;
@@ -25,8 +27,9 @@ final class ProblemComposer {
 
     private ProblemComposer() {}
 
-    /** Returns the problems, most urgent first. */
-    static List<ProblemStatus> problems(GroupState state) {
+    /** Returns the problems, most urgent first. The incidents of the status say how its members have failed. */
+    static List<ProblemStatus> problems(GroupState state, List<IncidentStatus> incidents) {
+        Headlines headlines = new Headlines(state, incidents);
         Map<String, ConditionDraft> conditions = ConditionComposer.drafts(state).stream()
                 .collect(Collectors.toMap(ConditionDraft::type, draft -> draft));
         Function<String, ConditionDraft> condition = type -> Objects.requireNonNull(conditions.get(type));
@@ -45,7 +48,7 @@ final class ProblemComposer {
         return Stream.concat(
                         present.sorted(ERRORS_FIRST), SetUpProblems.of(state).sorted(ERRORS_FIRST))
                 .limit(MAX_PROBLEMS)
-                .map(Problem::status)
+                .map(problem -> headlines.of(problem).map(problem::status).orElseGet(problem::status))
                 .toList();
     }
 
@@ -84,13 +87,12 @@ final class ProblemComposer {
         return switch (ready.reason()) {
             case ConditionReason.GROUP_INTACT ->
                 Optional.of(new Problem(
-                                ProblemReason.INCOMPLETE, !state.cases().isEmpty(), ready.type(), ready.message(), ""))
-                        .filter(_ -> state.healthy() < state.selected().size());
+                                ProblemReason.INCOMPLETE, lacksFailedMember(state), ready.type(), ready.message(), ""))
+                        .filter(_ -> state.healthy() < ReadyCondition.wanted(state));
+            case ConditionReason.FORMING -> Optional.of(Problem.of(ready, lacksFailedMember(state), ""));
             case ConditionReason.SCALED_TO_ZERO -> Optional.empty();
-            case ConditionReason.NO_PODS_SELECTED,
-                    ConditionReason.SCHEDULING_GATED,
-                    ConditionReason.FORMING,
-                    ConditionReason.MEMBERS_STARTING -> Optional.of(Problem.of(ready, false, ""));
+            case ConditionReason.NO_PODS_SELECTED, ConditionReason.SCHEDULING_GATED, ConditionReason.MEMBERS_STARTING ->
+                Optional.of(Problem.of(ready, false, ""));
             case ConditionReason.BURNT ->
                 Optional.of(new Problem(
                         ready.reason(),
@@ -100,8 +102,13 @@ final class ProblemComposer {
                         ASK_WHY));
             case ConditionReason.DEVICE_CONTAINER_FAILED ->
                 Optional.of(Problem.of(ready, true, "Read that container's log, and start the job again."));
-            default -> Optional.of(Problem.of(ready, !isStarting(state), ""));
+            default ->
+                Optional.of(Problem.of(ready, !isStarting(state) && !ReadyCondition.lacksOnlyNewPods(state), ""));
         };
+    }
+
+    private static boolean lacksFailedMember(GroupState state) {
+        return !state.cases().isEmpty() || state.availability().afterFailure();
     }
 
     /** A wrapped command that waits for too long stalls the group, which is an error of its own. */

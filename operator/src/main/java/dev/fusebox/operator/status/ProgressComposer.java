@@ -1,6 +1,7 @@
 package dev.fusebox.operator.status;
 
 import dev.fusebox.api.v1alpha1.HangStatus;
+import dev.fusebox.operator.facts.GroupType;
 import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.incident.Hangs;
@@ -20,38 +21,42 @@ final class ProgressComposer {
             " Not all ranks report now, which is normal during a start. Without PyTorch, let the application report its step with POST /v1/progress.";
     private static final String USE_STEPS =
             " To detect hangs, use fusebox-run --watch-ranks, or let the application report its step with POST /v1/progress.";
+    private static final String USE_CHECK = " An application check finds a hung server without that.";
 
     private ProgressComposer() {}
 
     static ConditionDraft condition(GroupState state) {
         ProgressReport report = state.progress();
         String type = ConditionReason.APPLICATION_PROGRESSING;
-        String advice = state.protection().watchesRanks() ? RANKS_MISSING : USE_STEPS;
+        String subject = subject(state);
+        String advice = advice(state);
         return switch (report.getState()) {
             case PROGRESSING ->
                 name(state, report.getStraggler())
                         .map(name -> ConditionDraft.yes(
                                 type,
                                 ConditionReason.MEMBER_STRAGGLES,
-                                "The job progresses, but the others often wait for " + name
+                                subject + " progresses, but the others often wait for " + name
                                         + ". Check that pod and its node."))
                         .orElseGet(() -> ConditionDraft.yes(
                                 type,
                                 ConditionReason.PROGRESSING,
-                                "The job progresses, or pauses for no longer than before."));
+                                subject + " progresses, or pauses for no longer than before."));
             case MEMBER_HANGS -> ConditionDraft.no(type, ConditionReason.MEMBER_HANGS, evidence(report));
             case LEARNING ->
                 ConditionDraft.unknown(
                         type,
                         ConditionReason.LEARNING,
-                        "The job has only just begun to work. Hangs are reported after a few more steps.");
+                        subject + " has only just begun to work. Hangs are reported after "
+                                + (hasSteps(state) ? "a few more steps." : "some more traffic."));
             case NO_MEMBER_NAMED ->
                 ConditionDraft.unknown(
                         type,
                         ConditionReason.NO_MEMBER_NAMED,
                         !report.getBecause().isEmpty()
                                 ? evidence(report)
-                                : "The job pauses for longer than before, but no member stands out: all may be computing, or all may hang. Fusebox does nothing.");
+                                : subject
+                                        + " pauses for longer than before, but no member stands out: all may be computing, or all may hang. Fusebox does nothing.");
             case SENSOR_UNAVAILABLE ->
                 ConditionDraft.unknown(
                         type,
@@ -80,6 +85,31 @@ final class ProgressComposer {
         };
     }
 
+    /** Returns what the sentences about progress call the group's application. */
+    static String subject(GroupState state) {
+        if (hasSteps(state)) {
+            return "The job";
+        }
+        return state.isService() ? "The service" : "The replica";
+    }
+
+    private static boolean hasSteps(GroupState state) {
+        return state.type().map(GroupType::isJob).orElse(true);
+    }
+
+    private static String advice(GroupState state) {
+        if (!hasSteps(state)) {
+            return USE_CHECK;
+        }
+        return state.protection().watchesRanks() ? RANKS_MISSING : USE_STEPS;
+    }
+
+    static List<String> hungPods(GroupState state) {
+        return state.progress().getHungMembersList().stream()
+                .flatMap(uid -> name(state, uid).stream())
+                .toList();
+    }
+
     static Optional<HangStatus> hang(GroupState state) {
         ProgressReport report = state.progress();
         Optional<Hangs.Span> counted = state.timeLost().hangs().ongoing();
@@ -91,9 +121,7 @@ final class ProgressComposer {
             hang.since = span.since().toString();
             hang.seconds = span.seconds();
         });
-        hang.pods = report.getHungMembersList().stream()
-                .flatMap(uid -> name(state, uid).stream())
-                .toList();
+        hang.pods = hungPods(state);
         if (report.getHungProcessesCount() > 0) {
             hang.processes = report.getHungProcessesList().stream()
                     .map(process -> process(state, process))

@@ -6,6 +6,7 @@ import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.model.Availability;
 import dev.fusebox.operator.health.model.Case;
+import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.NameList;
 import dev.fusebox.operator.rules.Startup;
 import dev.fusebox.proto.v1.VerdictKind;
@@ -108,8 +109,8 @@ final class ReadyCondition {
      */
     private static ConditionDraft intact(GroupState state) {
         int there = state.healthy();
-        int all = Math.max(state.selected().size() + state.availability().unreplaced(), state.minMembers());
-        int needed = state.minMembers() > GroupSpec.DEFAULT_MIN_MEMBERS ? state.minMembers() : all;
+        int all = wanted(state);
+        int needed = state.minMembers() > GroupSpec.DEFAULT_MIN_MEMBERS ? state.minMembers() : expected(state);
         String whole = there == 1 ? "The only member is healthy." : "All " + there + " members watch each other.";
         String count = there + " of " + all
                 + (state.availability().startups().isEmpty() ? " members watch each other" : " members are healthy");
@@ -126,6 +127,24 @@ final class ReadyCondition {
                 ConditionReason.READY,
                 planned ? ConditionReason.MEMBERS_STARTING : ConditionReason.MEMBERS_MISSING,
                 message);
+    }
+
+    /** Returns the number of pods that the group has, or has to get back to after a failure. */
+    private static int expected(GroupState state) {
+        return Math.max(state.selected().size() + state.availability().unreplaced(), state.minMembers());
+    }
+
+    /** Returns the size of the whole group. In a rollout, it includes a pod that is yet to be created. */
+    static int wanted(GroupState state) {
+        return Math.max(expected(state), state.availability().wanted().orElse(0));
+    }
+
+    /** Returns whether the group lacks only pods that are yet to be created as planned, as in a rollout. */
+    static boolean lacksOnlyNewPods(GroupState state) {
+        return state.availability().wanted().orElse(0) > state.selected().size()
+                && state.fuse() == Fuse.INTACT
+                && state.healthy() == state.selected().size()
+                && !state.availability().afterFailure();
     }
 
     /** Returns the names of the pods that are not healthy members, grouped by reason. */
@@ -184,6 +203,7 @@ final class ReadyCondition {
     private static String lacking(GroupState state) {
         int unreplaced = state.availability().unreplaced();
         int uncreated = state.minMembers() - state.selected().size();
+        int planned = wanted(state) - state.selected().size();
         if (unreplaced > Math.max(0, uncreated)
                 || (unreplaced > 0 && state.selected().isEmpty())) {
             String terminating =
@@ -191,6 +211,6 @@ final class ReadyCondition {
             return ". Pods still to be replaced or created: " + unreplaced
                     + (state.unreplaced().isEmpty() ? "" : ". Terminating: " + terminating);
         }
-        return uncreated > 0 ? ". Pods not created yet: " + uncreated : "";
+        return planned > 0 ? ". Pods not created yet: " + planned : "";
     }
 }

@@ -78,11 +78,21 @@ final class RemediationConditions {
         }
         Optional<Reason> spent =
                 view.against().stream().filter(Reason.BUDGET_EXHAUSTED::equals).findFirst();
-        Optional<Reason> forAll = spent.or(() -> view.obstacles().stream().findFirst());
+        Optional<Reason> forAll = spent.or(() -> view.obstacles().stream()
+                .filter(reason -> reason != Reason.TOO_FEW_AGENTS || !onlyStartingPodsAreSilent(state))
+                .findFirst());
         return blocked(state)
                 .filter(_ -> spent.isEmpty())
                 .or(() -> forAll.map(r -> not(r.text(), "No repair is made: " + r.message() + ".")))
                 .orElseGet(() -> willing(state));
+    }
+
+    /** In a rollout, the agents of the new pods have not started yet, which is no fault of the network. */
+    private static boolean onlyStartingPodsAreSilent(GroupState state) {
+        long started = state.selected().stream()
+                .filter(pod -> !state.availability().of(pod.uid()).isStarting())
+                .count();
+        return started < state.selected().size() && state.reporting() >= started;
     }
 
     private static ConditionDraft willing(GroupState state) {

@@ -74,7 +74,7 @@ public final class StatusComposer {
                 .orElse(null);
         status.conditions = ConditionComposer.of(
                 state, before.map(b -> b.conditions).orElse(List.of()), now.truncatedTo(ChronoUnit.SECONDS));
-        List<ProblemStatus> problems = ProblemComposer.problems(state);
+        List<ProblemStatus> problems = ProblemComposer.problems(state, status.incidents);
         status.problems = problems.isEmpty() ? null : problems;
         status.protection = ProtectionComposer.protection(state, profile, before);
         before.ifPresent(stored -> keepUnknownFields(stored, status));

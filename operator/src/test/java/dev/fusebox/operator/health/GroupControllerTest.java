@@ -363,7 +363,7 @@ class GroupControllerTest {
         assertThat(cluster.state().incidents()).singleElement().satisfies(incident -> {
             assertThat(incident.epoch()).isEqualTo(2);
             assertThat(incident.cause()).isEqualTo("Unreachable cart-1");
-            assertThat(incident.notifiedMembers()).isEqualTo(3);
+            assertThat(incident.notifiedMembers()).isEqualTo(2);
         });
     }
 
@@ -431,10 +431,10 @@ class GroupControllerTest {
         cluster.run(3_000);
         cluster.run(100);
         assertThat(cluster.state().epoch()).isEqualTo(2);
-        assertThat(cluster.state().incidents().get(0).notifiedMembers()).isEqualTo(2);
+        assertThat(cluster.state().incidents().get(0).notifiedMembers()).isEqualTo(1);
         cluster.attach(2, VirtualCluster.groupReport(1, 1, FuseState.BURNT));
         cluster.run(100);
-        assertThat(cluster.state().incidents().get(0).notifiedMembers()).isEqualTo(3);
+        assertThat(cluster.state().incidents().get(0).notifiedMembers()).isEqualTo(2);
     }
 
     @Test
@@ -444,11 +444,11 @@ class GroupControllerTest {
             cluster.report(i, 1, FuseState.BURNT);
         }
         cluster.run(100);
-        assertThat(cluster.state().incidents().get(0).notifiedMembers()).isEqualTo(3);
+        assertThat(cluster.state().incidents().get(0).notifiedMembers()).isEqualTo(2);
         cluster.pods.remove(VirtualCluster.uid(2));
         cluster.agentStates.forget(VirtualCluster.uid(2));
         cluster.run(100);
-        assertThat(cluster.state().incidents().get(0).notifiedMembers()).isEqualTo(3);
+        assertThat(cluster.state().incidents().get(0).notifiedMembers()).isEqualTo(2);
     }
 
     @Test

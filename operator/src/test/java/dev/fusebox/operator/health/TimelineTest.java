@@ -57,6 +57,7 @@ class TimelineTest extends SupervisedGroupFixture {
                         "CommandsEnded 2490",
                         "NextEpoch 2490",
                         "Intact 12540",
+                        "Whole 12540",
                         "CommandsStarted 12560",
                         "FirstStep 15260");
         assertThat(details().how()).isEqualTo("Frozen");
@@ -70,7 +71,23 @@ class TimelineTest extends SupervisedGroupFixture {
         reform();
         firstStep(0, 2, 91, 40);
 
-        assertThat(points()).endsWith("Intact 12410", "FirstStep 12410");
+        assertThat(points()).endsWith("Intact 12410", "FirstStep 12410", "Whole 12450");
+    }
+
+    @Test
+    void lastSignOfLifeComesBeforeTheFirstNotificationAlthoughItsReportIsLate() {
+        report(1, burnt());
+        cluster.run(3_000);
+        report(0, frozen());
+
+        assertThat(points()).startsWith("LastHeard 0", "Suspected 0", "FirstNotified 0");
+    }
+
+    @Test
+    void failedMemberIsNotCountedAmongTheNotified() {
+        List.of(0, 1, 2).forEach(number -> report(number, frozen()));
+
+        assertThat(cluster.state().incidents().getFirst().notifiedMembers()).isEqualTo(2);
     }
 
     @Test

@@ -16,6 +16,7 @@ import dev.fusebox.operator.health.model.RemediationView;
 import dev.fusebox.operator.health.model.RemediationView.Done;
 import dev.fusebox.operator.health.model.Stalls;
 import dev.fusebox.operator.rules.Decision;
+import dev.fusebox.operator.rules.Reason;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,8 +42,8 @@ class IncidentRepairsTest {
         assertThat(status.incidents)
                 .extracting(incident -> incident.message)
                 .hasSize(2)
-                .containsOnly("The fuse burnt: Unreachable pod-a. 2 members were notified."
-                        + " The repair was Restart (Done).");
+                .containsOnly(
+                        "The fuse burnt: Unreachable pod-a. 2 members were notified." + " Fusebox restarted the pod.");
     }
 
     @Test
@@ -127,7 +128,8 @@ class IncidentRepairsTest {
         burn(2, "a", 10);
         compose(Groups.blocks("a", "KubeletRestarts"));
 
-        assertThat(status.incidents.getFirst().message).endsWith("No repair was made (KubeletRestarts).");
+        assertThat(status.incidents.getFirst().message)
+                .endsWith("No repair so far: " + Reason.KUBELET_RESTARTS.message() + ".");
     }
 
     private void burn(long epoch, String uid, int second) {

@@ -46,7 +46,7 @@ class ProblemComposerTest {
     }
 
     private static List<String> problems(GroupState state) {
-        return ProblemComposer.problems(state).stream()
+        return ProblemComposer.problems(state, List.of()).stream()
                 .map(problem -> problem.severity + " " + problem.reason)
                 .toList();
     }

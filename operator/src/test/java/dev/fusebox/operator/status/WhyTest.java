@@ -25,6 +25,7 @@ import dev.fusebox.operator.health.model.RemediationView;
 import dev.fusebox.operator.health.model.Stalls;
 import dev.fusebox.operator.health.model.Vote;
 import dev.fusebox.operator.rules.Action;
+import dev.fusebox.operator.rules.Reason;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
 import java.util.Map;
@@ -104,19 +105,38 @@ class WhyTest {
     @Test
     void incidentMessageStatesTheCauseTheNotifiedMembersAndTheRepair() {
         assertThat(incident(first(burnt(view(Mode.ENFORCE, blocks("a", "NoQuorum"))))).message)
-                .isEqualTo(
-                        "The fuse burnt: Unreachable pod-a. 1 member was notified, a median of 430 ms after the first suspicion. No repair was made (NoQuorum).");
+                .isEqualTo("The fuse burnt: Unreachable pod-a. 1 member was notified. No repair so far: "
+                        + Reason.NO_QUORUM.message() + ".");
         assertThat(incident(first(burnt(done(DONE)))).message)
-                .isEqualTo(
-                        "The fuse burnt: Unreachable pod-a. 1 member was notified, a median of 430 ms after the first suspicion. The repair was Restart (Obeyed).");
-        assertThat(incident(first(burnt(view(Mode.ENFORCE)))).message).endsWith(". No repair was made.");
+                .isEqualTo("The fuse burnt: Unreachable pod-a. 1 member was notified. Fusebox restarted the pod.");
+        assertThat(incident(first(burnt(view(Mode.ENFORCE)))).message).endsWith(". Fusebox made no repair.");
+    }
+
+    @Test
+    void earlierIncidentNoLongerNamesTheRuleThatBlockedItsRepair() {
+        FailureGroupStatus blocked = first(burnt(view(Mode.ENFORCE, blocks("a", "NoQuorum"))));
+        assertThat(next(Groups.burntIn(2), blocked).incidents.get(1).message).endsWith(". Fusebox made no repair.");
+    }
+
+    @Test
+    void newLeaderKeepsTheNoteOfARepairThatItDoesNotKnow() {
+        RemediationView.Done move = new RemediationView.Done("a", 1, "Evict", "Done", LATE, "Node n1 was closed.");
+        FailureGroupStatus after = next(burnt(RemediationView.EMPTY), first(burnt(done(move))));
+        assertThat(incident(after).message).endsWith(". Fusebox evicted the pod.\nNode n1 was closed.");
+    }
+
+    @Test
+    void repairThatTheAgentRefusedIsNotToldAsMade() {
+        RemediationView.Done refused = new RemediationView.Done("a", 1, "Restart", "Disobeyed", LATE, "");
+        assertThat(incident(first(burnt(done(refused)))).message)
+                .endsWith(". Fusebox would have restarted the pod, but its agent refused.");
     }
 
     @Test
     void incidentKeepsACompletedRepairWhenARuleBlocksAFurtherOne() {
         FailureGroupStatus before = first(burnt(done(DONE)));
         FailureGroupStatus after = next(burnt(view(Mode.ENFORCE, blocks("a", "TooSoon"))), before);
-        assertThat(incident(after).message).endsWith(". The repair was Restart (Obeyed).");
+        assertThat(incident(after).message).endsWith(". Fusebox restarted the pod.");
     }
 
     /** {@code kubectl describe} prints a line for each field; the conditions, problems and forecast come on top. */
@@ -141,13 +161,13 @@ class WhyTest {
                                 Groups.blocks("a", Action.Kind.CORDON, "OnlyItsOwnPod"),
                                 blocks("a", "KubeletRestarts")))))
                         .message)
-                .endsWith(". No repair was made (KubeletRestarts).");
+                .endsWith(". No repair so far: " + Reason.KUBELET_RESTARTS.message() + ".");
         assertThat(incident(first(burnt(view(
                                 Mode.ENFORCE,
                                 Groups.blocks("a", Action.Kind.CORDON, "LeaseFresh"),
                                 Groups.blocks("a", Action.Kind.NONE, "NoActionConfigured")))))
                         .message)
-                .endsWith(". No repair was made (LeaseFresh).");
+                .endsWith(". No repair so far: " + Reason.LEASE_FRESH.message() + ".");
     }
 
     @Test
@@ -160,10 +180,10 @@ class WhyTest {
         assertThat(status.incidents.get(0).podUIDs).containsExactly("a");
         assertThat(status.incidents.get(1)).satisfies(earlier -> {
             assertThat(earlier.message)
-                    .isEqualTo(
-                            "The fuse burnt: Unreachable pod-a. 2 members were notified, a median of 430 ms after the first suspicion. No repair was made.");
+                    .isEqualTo("The fuse burnt: Unreachable pod-a. 2 members were notified. Fusebox made no repair.");
             assertThat(earlier.podUIDs).containsExactly("a");
-            assertThat(earlier.notifiedMembers).isNull();
+            assertThat(earlier.notifiedMembers).isEqualTo(2);
+            assertThat(earlier.detectionMilliseconds).isNull();
         });
     }
 
@@ -172,8 +192,7 @@ class WhyTest {
         FailureGroupStatus stored = first(Groups.burntIn(1));
         stored.incidents.get(0).message = null;
         assertThat(next(Groups.burntIn(2), stored).incidents.get(1).message)
-                .isEqualTo(
-                        "The fuse burnt: Unreachable pod-a. 2 members were notified, a median of 430 ms after the first suspicion. No repair was made.");
+                .isEqualTo("The fuse burnt: Unreachable pod-a. 2 members were notified. Fusebox made no repair.");
     }
 
     @Test

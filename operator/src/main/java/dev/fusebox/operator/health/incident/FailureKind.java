@@ -6,12 +6,15 @@ import dev.fusebox.proto.v1.LostContact;
 import dev.fusebox.proto.v1.VerdictKind;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How the pods of an incident failed, as the status shows it in the field {@code how}. Several kinds are told apart by
  * what the other pods (the peers) see when they try to reach the failed pod's agent.
  */
-enum FailureKind {
+public enum FailureKind {
     /** A signal killed a process, or connections to the agent's port are refused. */
     KILLED,
     /** A command, a container or the pod has failed. */
@@ -91,6 +94,11 @@ enum FailureKind {
     FailureKind afterIsolation(Cause cause, EpochEvidence known) {
         boolean isolated = !Collections.disjoint(known.isolated, cause.getSubjectsList());
         return isolated && (this == SILENT || this == UNREACHABLE) ? CUT_OFF : this;
+    }
+
+    /** Reads the name in a status. One that this release does not know counts as none. */
+    public static Optional<FailureKind> named(@Nullable String word) {
+        return Stream.of(values()).filter(kind -> kind.word().equals(word)).findFirst();
     }
 
     /** Returns the name in the status. */

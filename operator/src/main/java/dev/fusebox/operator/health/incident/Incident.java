@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param epoch the number of the epoch that ended
  * @param cause the cause as a sentence for users
  * @param typedCause the same cause in the form that code reads
- * @param notifiedMembers the number of members whose agents notified their application
+ * @param notifiedMembers the number of members whose agents notified their application, without the failed ones
  * @param detectionMilliseconds the median time from when an agent first suspected the failure to that notification
  * @param at the wall-clock time at which the operator learnt of the burn
  * @param replacingPods whether the surviving pods are being replaced, under {@code fate: RestartPods}. A new leader of

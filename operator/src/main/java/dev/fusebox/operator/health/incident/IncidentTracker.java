@@ -140,8 +140,11 @@ public final class IncidentTracker {
             open(epoch.number(), burns, now);
         }
         // When a member was cut off, it reports the burn only once it is back, possibly in a later epoch. So the
-        // incident's number of members that have learnt of the burn is updated each time.
-        newest.ifPresent(incident -> incident.count(burns(incident.epoch, reporters)));
+        // incident's number of other members that have learnt of the burn is updated each time.
+        newest.ifPresent(incident -> {
+            incident.failedMembers().forEach(reporters::remove);
+            incident.count(burns(incident.epoch, reporters));
+        });
         return burns;
     }
 
@@ -286,6 +289,13 @@ public final class IncidentTracker {
             errorMayBeInherited = WorkloadRun.of(named).isSucceededBy(pods.selected());
         }
         runIsOver = runIsOver || run.orElseThrow().isSucceededBy(pods.selected());
+    }
+
+    /** Adds to the newest incident's timeline when a later epoch first has all its pods, and all are healthy. */
+    public void observeMembers(boolean allHealthy, long nowNanos) {
+        ofThisRun()
+                .ifPresent(incident -> incident.timeline.watch(
+                        TimelineEvent.WHOLE, () -> allHealthy && epoch.number() > incident.epoch, nowNanos));
     }
 
     public TimeLostTracker timeLost() {

@@ -116,6 +116,11 @@ final class OpenIncident {
         };
     }
 
+    /** Returns the UIDs of the members that have failed. The ends of a broken link have not. */
+    List<String> failedMembers() {
+        return explanation.how() == FailureKind.LINK_BROKEN ? List.of() : explanation.members();
+    }
+
     /**
      * Counts the members whose agents have notified their application of the burn, and takes the median of the times
      * that they needed to detect the failure. The count only grows, because a member's report disappears with its pod.
@@ -177,6 +182,8 @@ final class OpenIncident {
             timeline.remove(TimelineEvent.COMMAND_FAILED);
             explanation.times().forEach(timeline::set);
             timeline.noLaterThan(TimelineEvent.COMMAND_FAILED, TimelineEvent.FIRST_NOTIFIED);
+            timeline.noLaterThan(TimelineEvent.SUSPECTED, TimelineEvent.FIRST_NOTIFIED);
+            timeline.noLaterThan(TimelineEvent.LAST_HEARD, TimelineEvent.FIRST_NOTIFIED);
         }
     }
 
@@ -272,10 +279,8 @@ final class OpenIncident {
 
     /** Returns the stored details with what this leader has learnt since, or new ones if the cause has changed. */
     private IncidentDetails continued(IncidentDetails old) {
-        String how = Stream.of(FailureKind.values())
-                .filter(kind -> kind.word().equals(old.how()))
+        String how = FailureKind.named(old.how())
                 .map(kind -> kind.afterIsolation(burn, evidence).word())
-                .findAny()
                 .orElse(old.how());
         return explanation.revises()
                 ? details(old.lastStep())

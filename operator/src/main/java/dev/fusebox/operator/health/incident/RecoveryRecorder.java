@@ -1,5 +1,6 @@
 package dev.fusebox.operator.health.incident;
 
+import dev.fusebox.operator.facts.ConditionStatus;
 import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.health.epoch.CurrentEpoch;
 import dev.fusebox.operator.health.epoch.GroupPhase;
@@ -80,6 +81,11 @@ public record RecoveryRecorder(
             timeline.watch(TimelineEvent.REPAIRED, () -> isRepaired(incident, remediation), nowNanos);
         }
         observeMarks(incident, now);
+        if (epoch.spec().isService()
+                && !timeline.has(TimelineEvent.LEFT_SERVICES)
+                && !timeline.has(TimelineEvent.WHOLE)) {
+            timeline.watch(TimelineEvent.UNREADY, () -> areUnready(incident.failedMembers(), now), nowNanos);
+        }
         timeline.watch(TimelineEvent.NEXT_EPOCH, () -> later, nowNanos);
         timeline.watch(TimelineEvent.INTACT, () -> intact, nowNanos);
         // An agent counts a first step only in an intact epoch, so the epoch was intact by then, even if the operator
@@ -103,6 +109,13 @@ public record RecoveryRecorder(
             boolean back = !marked && !failed.isEmpty() && failed.stream().allMatch(PodFact::isReadyByItself);
             timeline.watch(TimelineEvent.BACK_IN_SERVICES, () -> back, now.nowNanos());
         }
+    }
+
+    private static boolean areUnready(List<String> uids, Evaluation now) {
+        return !uids.isEmpty()
+                && uids.stream()
+                        .flatMap(uid -> Stream.ofNullable(now.byUid().get(uid)))
+                        .noneMatch(pod -> pod.live() && pod.ready() == ConditionStatus.TRUE);
     }
 
     private static boolean isRepaired(OpenIncident incident, RemediationView remediation) {

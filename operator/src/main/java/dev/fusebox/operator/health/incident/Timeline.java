@@ -43,8 +43,9 @@ final class Timeline {
     void begin(long nowNanos) {
         originNanos = Optional.of(nowNanos);
         set(TimelineEvent.RECORDED, nowNanos);
-        // The commands may have ended before the first call of watch, which would then leave the event out.
+        // These may have happened before the first call of watch, which would then leave them out.
         awaited.add(TimelineEvent.COMMANDS_ENDED);
+        awaited.add(TimelineEvent.UNREADY);
     }
 
     /** Ties a stored timeline to this leader's clock, given the time on that clock of one of the stored events. */

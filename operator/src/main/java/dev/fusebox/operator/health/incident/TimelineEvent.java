@@ -25,6 +25,8 @@ public enum TimelineEvent {
     RECORDED,
     /** The failed pod was marked unready, and so left its Services. */
     LEFT_SERVICES,
+    /** The failed pod of a service left its Services without a mark: it turned unready, or was deleted. */
+    UNREADY,
     /** The commands in the surviving pods had ended. */
     COMMANDS_ENDED,
     /** The operator had carried out a repair, such as an eviction. */
@@ -35,6 +37,8 @@ public enum TimelineEvent {
     NEXT_EPOCH,
     /** All members had joined the new epoch. */
     INTACT,
+    /** The group had all its pods again, and all were healthy members. */
+    WHOLE,
     /** The supervisor ran its command again in every pod. */
     COMMANDS_STARTED,
     /** A job that reports no training steps worked again, as its PyTorch processes or its network traffic showed. */
