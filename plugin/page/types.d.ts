@@ -28,7 +28,7 @@ interface Source {
   /** The only group of a demo or a report. */
   group?: string;
   incident?: string;
-  /** The faults that the demo accepts at POST fault. */
+  /** What the demo accepts at POST fault: the faults, and "heal" while a member is broken. */
   actions?: string[];
   /** Why the demo accepts no fault now. */
   busy?: string;
@@ -85,12 +85,13 @@ interface Group {
 }
 
 interface Status {
+  type?: string;
   epoch?: number;
   fuse?: string;
   step?: number;
   members?: { selected?: number; healthy?: number };
   conditions?: Condition[];
-  /** Most urgent first. */
+  /** Most urgent first. The first one says how the group is now. */
   problems?: Problem[];
   incidents?: Incident[];
   suspects?: Suspect[];
@@ -117,6 +118,7 @@ interface Problem {
   reason: string;
   severity: string;
   condition?: string;
+  headline?: string;
   message?: string;
   remedy?: string;
 }
@@ -127,7 +129,8 @@ interface Incident {
   at: string;
   cause?: string;
   message?: string;
-  result?: string;
+  action?: string;
+  notifiedMembers?: number;
   how?: string;
   members?: { name: string; node?: string }[];
   timeline?: { event: string; milliseconds?: number }[];
@@ -143,7 +146,6 @@ interface Suspect {
   verdict?: string;
   votes?: number;
   observers?: number;
-  action?: string;
   blockedBy?: string;
 }
 
@@ -174,4 +176,6 @@ interface GroupView {
   subjects?: { name: string; node?: string; state?: string; phi?: number; link?: string }[];
   step?: number;
   idleMilliseconds?: number;
+  /** Present once this agent has notified its application, until the next epoch. */
+  burn?: object;
 }

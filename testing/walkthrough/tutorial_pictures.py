@@ -8,7 +8,7 @@ from page_blocks import ROOT
 from playwright.sync_api import expect
 from reader_shell import ReaderShell
 
-_WORD_IN_HEADLINE = {"healthy": "healthy", "killed": "killed", "hung": "hangs"}
+_WORD_IN_SUMMARY = {"healthy": "healthy", "killed": "killed", "hung": "hangs"}
 
 
 class TutorialPictures:
@@ -24,5 +24,5 @@ class TutorialPictures:
             page = browser.new_page(viewport={"width": 1100, "height": 500})
             page.goto(self._address, timeout=120_000)
             expect(page.locator("[data-member][data-phi]")).to_have_count(3, timeout=120_000)
-            expect(page.locator("#headline")).to_contain_text(_WORD_IN_HEADLINE[name], timeout=60_000)
+            expect(page.locator("#summary")).to_contain_text(_WORD_IN_SUMMARY[name], timeout=60_000)
             page.screenshot(path=ROOT / f"docs/images/tutorial-{name}.png", full_page=True)

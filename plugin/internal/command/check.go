@@ -10,7 +10,6 @@ import (
 
 	"github.com/spf13/cobra"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"fusebox.dev/plugin/internal/checkup"
 	"fusebox.dev/plugin/internal/cluster"
@@ -158,12 +157,7 @@ func isOperatorReady(ctx context.Context, client *cluster.Client, namespace stri
 			err = nil
 		}
 	}
-	return slices.ContainsFunc(deployments, hasReadyReplica), err
-}
-
-func hasReadyReplica(deployment unstructured.Unstructured) bool {
-	ready, _, _ := unstructured.NestedInt64(deployment.Object, "status", "readyReplicas")
-	return ready > 0
+	return slices.ContainsFunc(deployments, cluster.HasReadyReplica), err
 }
 
 // injection changes no exit code, because kubectl fusebox inject works without it.

@@ -56,6 +56,10 @@ func (s *session) readReport(ctx context.Context, args []string, incident string
 	} else if err != nil {
 		return facts.Report{}, err
 	}
+	if client.LacksOperator(ctx) {
+		s.note(noOperator)
+		notices = append(notices, facts.Notice{Code: facts.NoOperator})
+	}
 	return facts.NewReport(s.contextName(), group, incident, pods, notices)
 }
 
@@ -96,12 +100,16 @@ func (s *session) writeReport(report facts.Report, file string) error {
 	if err := page.WriteReport(&content, report); err != nil {
 		return err
 	}
+	_, absent := os.Lstat(file)
 	if err := os.WriteFile(file, content.Bytes(), 0o644); err != nil {
 		return fmt.Errorf("the report was not written (%w); choose another place with --file", err)
 	}
 	done := fmt.Sprintf("Wrote incident %s of %s to %s", report.Source.Incident, report.Source.Group, file)
 	if report.Source.Incident == "" {
 		done = fmt.Sprintf("%s has had no incident. Wrote its present state to %s", report.Source.Group, file)
+	}
+	if absent == nil {
+		done += ", in place of the earlier file"
 	}
 	_, err := fmt.Fprintln(s.Out, terminal.Line(done))
 	return err

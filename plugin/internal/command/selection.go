@@ -77,6 +77,15 @@ func (s *session) withOneGroup(cmd *cobra.Command, run func(selection) error) *c
 	return cmd
 }
 
+const noOperator = "no replica of the operator is ready, so the status may be out of date; run kubectl fusebox check"
+
+// noteMissingOperator warns the reader of a status that nothing keeps current.
+func (s *session) noteMissingOperator(ctx context.Context, client *cluster.Client) {
+	if client.LacksOperator(ctx) {
+		s.note(noOperator)
+	}
+}
+
 func acceptAllNamespaces(cmd *cobra.Command) {
 	cmd.Flags().BoolP("all-namespaces", "A", false, "cover all namespaces, as without a group and -n")
 }

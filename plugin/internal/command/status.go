@@ -31,8 +31,10 @@ Without a GROUP and -n, it also lists the nodes on which jobs have failed, if yo
 	acceptAllNamespaces(cmd)
 	return s.withGroups(cmd, func(selected selection) error {
 		if *watch {
-			return (&statusWatch{session: s, selection: selected, format: format, nodes: live.NewNodes(selected.client)}).run(cmd.Context())
+			nodes, operator := live.NewNodes(selected.client), live.NewOperator(selected.client)
+			return (&statusWatch{session: s, selection: selected, format: format, nodes: nodes, operator: operator}).run(cmd.Context())
 		}
+		s.noteMissingOperator(cmd.Context(), selected.client)
 		status := summary.NewStatus(selected.groups, s.view(selected.scope))
 		if selected.scope.All {
 			var err error
@@ -50,8 +52,9 @@ Without a GROUP and -n, it also lists the nodes on which jobs have failed, if yo
 type statusWatch struct {
 	*session
 	selection
-	format *outputFormat
-	nodes  *live.Nodes
+	format   *outputFormat
+	nodes    *live.Nodes
+	operator *live.Operator
 	// problem says why the groups may be out of date, or is empty.
 	problem, printedProblem string
 	printed                 summary.Status
@@ -59,6 +62,7 @@ type statusWatch struct {
 
 func (w *statusWatch) run(ctx context.Context) (err error) {
 	updates := w.client.Follow(ctx, w.scope)
+	go w.operator.Run(ctx)
 	if w.scope.All {
 		go w.nodes.Run(ctx)
 	}
@@ -92,6 +96,9 @@ func (w *statusWatch) show() error {
 		slices.SortFunc(status.Nodes, noderecord.Compare)
 	}
 	problem := w.problem
+	if problem == "" && w.operator.IsMissing() {
+		problem = noOperator
+	}
 	if problem == "" && nodesErr != nil {
 		problem = "the list is out of date for nodes, and the watch keeps trying: " + describe(nodesErr)
 	}

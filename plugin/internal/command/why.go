@@ -14,7 +14,7 @@ import (
 func newWhy(s *session) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:               "why GROUP",
-		Short:             "Show a group's incidents, what it waits for, whether its job hangs, and what blocks a repair",
+		Short:             "Show how a group is now, what it waits for, its incidents, and what blocks a repair",
 		Args:              oneGroup,
 		ValidArgsFunction: s.completeGroup,
 	}
@@ -42,6 +42,7 @@ func newWhy(s *session) *cobra.Command {
 		if err != nil {
 			s.note("the events of %s are left out: %s", groups[0].FullName(), describe(err))
 		}
+		s.noteMissingOperator(cmd.Context(), client)
 		why := summary.NewWhy(groups[0], events, s.view(scope)).After(groups[1:])
 		why.Texts = client.ReadTexts(cmd.Context(), groups[0].Namespace, groups[0].Texts())
 		if err == nil && groups[0].LacksPods() {

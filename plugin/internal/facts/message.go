@@ -1,4 +1,4 @@
-// Package facts trims Kubernetes objects to what the page shows. The page derives all sentences from them.
+// Package facts trims Kubernetes objects to what the page shows.
 package facts
 
 import (
@@ -60,6 +60,7 @@ const (
 	GroupsForbidden    Code = "GroupsForbidden"
 	Unauthorized       Code = "Unauthorized"
 	ClusterUnreachable Code = "ClusterUnreachable"
+	NoOperator         Code = "NoOperator"
 	PodsForbidden      Code = "PodsForbidden"
 	NodesUnreadable    Code = "NodesUnreadable"
 	ViewsForbidden     Code = "ViewsForbidden"

@@ -27,6 +27,7 @@ type api interface {
 	groups(namespace string) collection
 	pods(namespace, selector string) collection
 	nodes() collection
+	operators() collection
 	// view returns the HTTP status and the body of an agent's /v1/view.
 	view(ctx context.Context, namespace string, pod facts.Pod) (int, json.RawMessage, error)
 	text(ctx context.Context, namespace string, wanted summary.Text) summary.Text
@@ -90,6 +91,8 @@ func (k *kubernetesAPI) pods(namespace, selector string) collection {
 }
 
 func (k *kubernetesAPI) nodes() collection { return nodesOf(k.client) }
+
+func (k *kubernetesAPI) operators() collection { return operatorsOf(k.client) }
 
 func (k *kubernetesAPI) view(ctx context.Context, namespace string, pod facts.Pod) (int, json.RawMessage, error) {
 	target := k.client.Core.RESTClient().Get().Namespace(namespace).Resource("pods").

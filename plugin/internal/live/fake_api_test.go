@@ -13,6 +13,7 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -81,6 +82,13 @@ func (f *fakeAPI) advance(duration time.Duration) {
 func (f *fakeAPI) groups(string) collection { return f.pods("", "") }
 
 func (f *fakeAPI) nodes() collection { return f.pods("", "nodes") }
+
+// operators refuses every request, as for most accounts, and counts none.
+func (f *fakeAPI) operators() collection {
+	return collection{list: func(context.Context, metav1.ListOptions) (runtime.Object, error) {
+		return nil, apierrors.NewForbidden(cluster.Deployments.GroupResource(), "", nil)
+	}}
+}
 
 func (f *fakeAPI) pods(_, selector string) collection {
 	return collection{

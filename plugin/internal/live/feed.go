@@ -31,6 +31,7 @@ type Feed struct {
 	api         api
 	kubeContext string
 	groups      *mirror[*unstructured.Unstructured, *facts.Group]
+	operator    *Operator
 	// nodes is nil unless the dashboard covers all namespaces.
 	nodes *Nodes
 	// namespace is that of the latest list of groups, and empty for all.
@@ -54,7 +55,7 @@ func New(config *rest.Config, kubeContext string, scope cluster.Scope) (*Feed, e
 
 func newFeed(api api, kubeContext string, scope cluster.Scope) *Feed {
 	f := &Feed{
-		api: api, kubeContext: kubeContext, pollLimit: rate.NewLimiter(pollsPerSecond, 1),
+		api: api, kubeContext: kubeContext, operator: newOperator(api.operators()), pollLimit: rate.NewLimiter(pollsPerSecond, 1),
 		readers: map[string]int{}, members: map[string]*members{},
 	}
 	f.namespace.Store(new(scope.ListNamespace()))
@@ -90,6 +91,7 @@ func (f *Feed) visibleGroups(scope cluster.Scope) collection {
 // Run follows the cluster until the context ends.
 func (f *Feed) Run(ctx context.Context) {
 	go f.groups.run(ctx)
+	go f.operator.Run(ctx)
 	if f.nodes != nil {
 		go f.nodes.Run(ctx)
 	}

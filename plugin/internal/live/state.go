@@ -48,6 +48,8 @@ func (f *Feed) state(key string) (now state, known bool) {
 		now.notice = facts.Notice{Code: facts.NoCRD}
 	case groupsErr != nil:
 		now.notice = noticeOf(groupsErr, facts.GroupsForbidden)
+	case f.operator.IsMissing():
+		now.notice = facts.Notice{Code: facts.NoOperator}
 	case podsErr != nil:
 		now.notice = noticeOf(podsErr, facts.PodsForbidden)
 	case nodesErr != nil:
@@ -64,7 +66,7 @@ func (f *Feed) Report(key, incident string) (facts.Report, error) {
 	}
 	var notices []facts.Notice
 	switch now.notice.Code {
-	case facts.PodsForbidden, facts.ClusterUnreachable, facts.Unauthorized:
+	case facts.PodsForbidden, facts.ClusterUnreachable, facts.Unauthorized, facts.NoOperator:
 		// The detail would name the sender's account or API server.
 		notices = []facts.Notice{{Code: now.notice.Code}}
 	}

@@ -1,6 +1,7 @@
 package summary
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"slices"
@@ -14,7 +15,9 @@ import (
 type Cost struct {
 	Groups []costRow `json:"groups"`
 	Total  loss      `json:"total"`
-	view   View
+	// Services has the NAMESPACE/NAME of each clustered service. These go on when a member fails, and have no row.
+	Services []string `json:"services,omitempty"`
+	view     View
 }
 
 type loss struct {
@@ -64,6 +67,10 @@ func NewCost(groups []Group, view View) Cost {
 	cost := Cost{Groups: []costRow{}, view: view}
 	var allRun, allLost float64
 	for _, g := range groups {
+		if g.isService() {
+			cost.Services = append(cost.Services, g.FullName())
+			continue
+		}
 		timeLost, runTime := g.Status.TimeLost, g.Status.RunTime
 		run := float64(runTime.Seconds) + view.secondsSince(runTime.Since)
 		lost := float64(timeLost.Seconds-runTime.EarlierLostSeconds) + view.secondsSince(timeLost.Ongoing.Since)
@@ -112,7 +119,7 @@ func goodput(run, lost float64) *float64 {
 // Text is a table. It has the column GOODPUT if any group has a run time, and HUNG if any has hung.
 func (c Cost) Text() string {
 	if len(c.Groups) == 0 {
-		return c.view.NoGroups()
+		return cmp.Or(c.notes(), c.view.NoGroups())
 	}
 	rows := [][]string{{"GROUP", "INTERRUPTIONS", "LAST", "TOTAL", "TOTAL x MEMBERS", "HUNG", "GOODPUT", "INTERRUPTED SINCE"}}
 	for _, g := range c.Groups {
@@ -156,6 +163,10 @@ func (c Cost) notes() string {
 	if len(unmeasured) > 0 {
 		text.WriteString(terminal.Sentence("The time lost is a lower limit where Fusebox did not see the job's progress: "+
 			strings.Join(unmeasured, ", ")+".", c.view.Width))
+	}
+	if len(c.Services) > 0 {
+		text.WriteString(terminal.Sentence("A service goes on when a member fails, so kubectl fusebox why tells what each failure cost: "+
+			strings.Join(c.Services, ", ")+".", c.view.Width))
 	}
 	return text.String()
 }

@@ -33,7 +33,6 @@ type Group struct {
 		// Protection is nil until the operator has written it, and in a group that has ended.
 		Protection *Protection
 		Incidents  []incident
-		Recovery   struct{ Attempts []attempt }
 		Hang       struct {
 			Pods               []string
 			ErrorLines, Output string
@@ -87,6 +86,9 @@ func (g *Group) LacksPods() bool {
 	jobWaits := g.Status.Type == "DistributedJob" && g.Status.Fuse != "Intact"
 	return (selected < g.Spec.MinMembers || jobWaits) && !g.HasEnded()
 }
+
+// isService says whether the group goes on when a member fails, and so has no progress, time lost or goodput.
+func (g *Group) isService() bool { return g.Status.Type == "ClusteredService" }
 
 // Condition returns the condition of this type, or an empty one.
 func (g *Group) Condition(name string) Condition {

@@ -3,6 +3,7 @@ package summary
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	"fusebox.dev/plugin/internal/terminal"
@@ -35,7 +36,7 @@ type point struct {
 
 // An event of a newer operator is shown by its name.
 var timelineLabels = map[string]string{
-	"LastProgress":    "the job's last progress",
+	"LastProgress":    "last progress",
 	"LastHeard":       "last sign of life of the failed member",
 	"CommandFailed":   "the command failed",
 	"Suspected":       "first vote against the member",
@@ -45,25 +46,26 @@ var timelineLabels = map[string]string{
 	"Recorded":        "the operator learnt of it",
 	"LeftServices":    "the pod left its Services",
 	"BackInServices":  "the pod is back in its Services",
+	"Unready":         "the pod was unready or deleted, and so left its Services",
 	"CommandsEnded":   "the survivors' commands have ended",
 	"Repaired":        "the repair ended",
 	"NextEpoch":       "the next epoch began to form",
-	"Intact":          "the group is intact again",
+	"Intact":          "the next epoch is intact",
+	"Whole":           "all members are healthy again",
 	"CommandsStarted": "all commands run again",
 	"FirstProgress":   "first progress after the failure",
 	"FirstStep":       "first step after the failure",
 }
 
-func (i incident) text(attempts []attempt, texts []Text, width int) string {
-	text, lead := "", fmt.Sprintf("%s  epoch %d: ", i.At, i.Epoch)
-	lines := []string{i.headline(), i.response(attempts), i.record(attempts)}
-	if lines[0] == "" {
-		lines = []string{lines[2], lines[1]}
+// text begins with the operator's story, and adds the evidence.
+func (i incident) text(texts []Text, width int) string {
+	lines := strings.Split(fmt.Sprintf("%s  epoch %d: %s", i.At, i.Epoch, cmp.Or(i.Message, i.Cause)), "\n")
+	if i.Message != "" && !strings.Contains(i.Message, i.Cause) {
+		lines = append(lines, "The recorded cause: "+i.Cause)
 	}
+	text := ""
 	for _, line := range append(lines, i.votes()...) {
-		if lead+line != "" {
-			text, lead = text+terminal.Sentence(lead+line, width), ""
-		}
+		text += terminal.Sentence(i.namingTheCrash(line), width)
 	}
 	for _, point := range i.Timeline {
 		text += fmt.Sprintf("%9d ms  %s\n", point.Milliseconds, cmp.Or(timelineLabels[point.Event], terminal.Line(point.Event)))
@@ -108,4 +110,16 @@ func (i incident) votes() []string {
 		sentences[len(sentences)-1] += " After a broken connection, an observer does not wait for phi to rise."
 	}
 	return sentences
+}
+
+// namingTheCrash rewords the incident's cause wherever a message quotes it. A crash has the cause Signal if its own pod
+// has reported it, which a reader would take for a signal of the kernel.
+func (i incident) namingTheCrash(message string) string {
+	rest, signalled := strings.CutPrefix(i.Cause, "Signal ")
+	pod, _, _ := strings.Cut(rest, " ")
+	failed := slices.ContainsFunc(i.Members, func(m member) bool { return m.Name == pod })
+	if !signalled || !failed || (i.How != "Crashed" && i.How != "Killed") {
+		return message
+	}
+	return strings.ReplaceAll(message, i.Cause, i.How+" "+rest)
 }

@@ -1,6 +1,9 @@
 package summary
 
-import "slices"
+import (
+	"cmp"
+	"slices"
+)
 
 // The severities of a problem.
 const (
@@ -15,6 +18,7 @@ type Problem struct {
 	Severity string `json:"severity"`
 	// Condition is the type of the condition that says the same, or empty.
 	Condition string `json:"condition,omitempty"`
+	Headline  string `json:"headline,omitempty"`
 	Message   string `json:"message"`
 	Remedy    string `json:"remedy,omitempty"`
 }
@@ -38,4 +42,15 @@ type Fault struct {
 
 func (g *Group) hasProblemWith(condition string) bool {
 	return slices.ContainsFunc(g.Status.Problems, func(p Problem) bool { return p.Condition == condition })
+}
+
+// now says how the group is: as its first problem says, like every other view.
+func (g *Group) now() string {
+	if problems := g.Status.Problems; len(problems) > 0 {
+		return problems[0].Severity + ": " + cmp.Or(problems[0].Headline, problems[0].Message)
+	}
+	if ready := g.Condition("Ready"); ready.Status != "True" {
+		return cmp.Or(ready.Message, "The operator has not said whether it is ready.")
+	}
+	return "It has no problem."
 }

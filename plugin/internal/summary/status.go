@@ -41,6 +41,7 @@ type statusRow struct {
 type statusProblem struct {
 	Condition
 	Severity string `json:"severity"`
+	Headline string `json:"headline,omitempty"`
 	Remedy   string `json:"remedy,omitempty"`
 }
 
@@ -65,7 +66,7 @@ func NewStatus(groups []Group, view View) Status {
 		}
 		for _, p := range g.Status.Problems {
 			condition := Condition{p.Condition, g.Condition(p.Condition).Status, p.Reason, p.Message}
-			row.Problems = append(row.Problems, statusProblem{condition, p.Severity, p.Remedy})
+			row.Problems = append(row.Problems, statusProblem{condition, p.Severity, p.Headline, p.Remedy})
 		}
 		status.Groups = append(status.Groups, row)
 	}
@@ -84,12 +85,17 @@ func (s Status) groupsText() string {
 	if s.view.Namespace != "" {
 		first = 1
 	}
-	rows := [][]string{strings.Fields("NAMESPACE NAME FUSE EPOCH MEMBERS HEALTHY MODE READY REASON TYPE STEP AGE")[first:]}
+	rows := [][]string{strings.Fields("NAMESPACE NAME FUSE EPOCH MEMBERS HEALTHY MODE READY REASON TYPE STEP AGE SEVERITY PROBLEM")[first:]}
 	var problems strings.Builder
 	for _, g := range s.Groups {
+		var worst statusProblem
+		if len(g.Problems) > 0 {
+			worst = g.Problems[0]
+		}
 		rows = append(rows, []string{
 			g.Namespace, g.Name, g.Fuse, g.Epoch.String(), g.Members.String(), g.Healthy.String(), g.Mode,
 			g.Ready, g.Reason, g.Type, g.Step.String(), duration.HumanDuration(max(0, s.view.Now.Sub(g.Created))),
+			worst.Severity, worst.Headline,
 		}[first:])
 		for _, p := range g.Problems {
 			problems.WriteString(terminal.Sentence(g.Namespace+"/"+g.Name+" "+p.text(), s.view.Width))

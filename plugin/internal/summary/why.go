@@ -82,28 +82,29 @@ func inOrder(events []corev1.Event) []event {
 	return all
 }
 
-// Text has a section for each question. A hang goes before past incidents.
+// Text has a section for each question. The present goes before the past.
 func (w Why) Text() string {
 	var incidents, events string
 	for _, each := range w.group.Status.Incidents {
-		incidents += each.text(w.group.Status.Recovery.Attempts, w.Texts, w.view.Width)
+		incidents += each.text(w.Texts, w.view.Width)
 	}
 	for _, e := range w.Events {
 		e.Message = w.namingCrashes(e.Message)
 		events += e.text(w.view.Width)
 	}
-	past := cmp.Or(incidents, "The fuse of this group has never burnt.")
+	past := "The fuse of this group has never burnt."
+	if incidents != "" {
+		past = "incidents so far, newest first:\n" + incidents
+	}
 	ready := "whether the group is ready:\n" + w.conditions("Ready", "MembersInjected", "Stalled")
 	if refusal := w.Refusal; refusal != nil {
 		ready += terminal.Sentence(refusal.Object+" could not create a pod at "+refusal.At.Format(time.RFC3339)+": "+refusal.Message, w.view.Width) +
 			terminal.Sentence("Quotas and policies also apply to the container fusebox-agent in each pod.", w.view.Width)
 	}
-	sections := append([]string{past, ready}, w.progress()...)
-	if w.group.hasProblemWith("ApplicationProgressing") {
-		sections = append(w.progress(), ready, "earlier incidents:\n"+past)
-	}
-	sections = append(sections,
-		"events of the last hour:\n"+events, "whether repairs are allowed now:\n"+w.conditions("RemediationAllowed"))
+	sections := slices.Concat(
+		[]string{terminal.Sentence(w.group.FullName()+" now: "+w.group.now(), w.view.Width)},
+		w.progress(),
+		[]string{ready, past, "events of the last hour:\n" + events, "whether repairs are allowed now:\n" + w.conditions("RemediationAllowed")})
 	if w.group.HasEnded() {
 		sections = []string{terminal.Sentence(w.group.endedText(), w.view.Width), past, "events of the last hour:\n" + events}
 	}
@@ -132,8 +133,12 @@ func (w Why) earlierRuns() string {
 	return "earlier runs of this name:\n" + terminal.Table(rows)
 }
 
+// progress is empty for a service, unless that hangs.
 func (w Why) progress() []string {
-	sections := []string{"whether the job makes progress:\n" + w.conditions("ApplicationProgressing")}
+	if w.group.isService() && !w.group.hasProblemWith("ApplicationProgressing") {
+		return nil
+	}
+	sections := []string{"whether it makes progress:\n" + w.conditions("ApplicationProgressing")}
 	hang, pod := w.group.Status.Hang, ""
 	if len(hang.Pods) > 0 {
 		pod = hang.Pods[0]

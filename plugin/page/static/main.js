@@ -6,6 +6,8 @@ import { follow, requestFault } from "./server.js";
 import { render } from "./view/dom.js";
 import { pageView } from "./view/page.js";
 
+const REFUSAL_MILLISECONDS = 5000;
+
 const root = /** @type {HTMLElement} */ (document.getElementById("page"));
 const report = document.getElementById("facts")?.textContent;
 
@@ -14,6 +16,7 @@ let receivedAt = 0;
 let followedKey = "";
 let stopFollowing = () => {};
 let drawIsDue = false;
+let refusalTimer = 0;
 
 /** @type {import("./view/page.js").Controls} */
 const controls = {
@@ -28,6 +31,8 @@ const controls = {
   },
   async inject(action, member) {
     controls.set({ refusal: await requestFault(action, member) });
+    clearTimeout(refusalTimer);
+    refusalTimer = window.setTimeout(() => controls.set({ refusal: "" }), REFUSAL_MILLISECONDS);
   },
 };
 

@@ -1,43 +1,19 @@
 import { deepStrictEqual as equal } from "node:assert";
 import { test } from "node:test";
-import { describe, failureOf, failureOfSuspect, hangOutlook } from "../static/model/failure.js";
+import { failureOf, failureOfSuspect, hangOutlook } from "../static/model/failure.js";
 import { freeze, intact, time } from "./samples.js";
 
-const SENTENCE_OF_HOW = {
-  Killed: "b was killed.",
-  Frozen: "b froze.",
-  CutOff: "b was cut off from the network.",
-  Silent: "b was cut off from the network, or its host went down.",
-  Hung: "b hung.",
-  Unclear: "The fuse burnt.",
-  Melted: "b failed (Melted).",
-  toString: "b failed (toString).",
-};
-for (const [how, sentence] of Object.entries(SENTENCE_OF_HOW)) {
-  test(`an incident of the kind ${how} reads: ${sentence}`, () => {
-    equal(failureOf(freeze(0, { how })).sentence, sentence);
-  });
-}
-
-const SENTENCE_OF_CAUSE = {
-  "Unreachable a, b (4 of 5 votes)": "a and b stopped answering.",
-  "Isolated a": "a was cut off from the network.",
-  "Signal a (MemberHangs: No progress for 12 s.)": "a hung.",
-  "Signal (AllRanksWait: All ranks wait.)": "The job hung.",
-  "Signal (JobHangs: No sign of life.)": "The job hung.",
-  "Signal a (new data)": "The fuse burnt.",
-  "": "The fuse burnt.",
-};
-for (const [cause, sentence] of Object.entries(SENTENCE_OF_CAUSE)) {
-  test(`a stored incident with only the cause "${cause}" reads: ${sentence}`, () => {
-    equal(failureOf({ id: "1-1", at: time(0), cause }).sentence, sentence);
-  });
-}
-
-test("a member whose connections closed is named before any verdict", () => {
-  const cause = "ConnectionsClosed b (other commands failed because its connections closed)";
-  equal(failureOf(freeze(0, { how: "Unclear", cause })).sentence, "b dropped its connections.");
+test("the sentence of an incident is the first of its story, or else its cause", () => {
+  equal(failureOf(freeze(0, { message: "b froze on n.example. 2 were notified." })).sentence, "b froze on n.example.");
+  equal(failureOf({ id: "1-1", at: time(0), cause: "Isolated a" }).sentence, "Isolated a");
 });
+
+for (const how of ["Unclear", "Melted", "toString"]) {
+  test(`an incident of the kind ${how} has its cause as its evidence`, () => {
+    const { label, evidence } = failureOf(freeze(0, { how, cause: "Signal b" }));
+    equal([label, evidence], ["Failed", "The recorded cause is: Signal b"]);
+  });
+}
 
 test("a hang is said to burn the fuse only if the group is set to, and is not paused", () => {
   const detection = { hang: { burnAfterSeconds: 10 } };
@@ -56,11 +32,7 @@ test("a hang without a name is said to burn only by the limits that need none", 
   equal([outlook.includes("10 s"), outlook.includes("20 s")], [false, true]);
 });
 
-test("several members get the plural", () => {
-  equal(describe("Silent", ["a", "b"]).sentence, "a and b were cut off from the network, or their hosts went down.");
-});
-
-test("a suspect takes its kind of failure only from the incident of its own epoch", () => {
+test("a suspect takes its kind of failure from no incident before its verdict", () => {
   const status = intact({ incidents: [freeze(0)] });
   equal(
     [1, 2].map((epoch) => failureOfSuspect(status, { podName: "b", verdict: "Unreachable", epoch }).how),

@@ -85,20 +85,20 @@ test("repeated steps include the one at which the job resumed", () => {
   );
 });
 
-test("groups are sorted by their worst finding, then by time lost", () => {
+test("groups are sorted by their trouble now, whatever time they have lost", () => {
   const incidents = [freeze(50)];
   const sorted = rows({
     a: {},
-    b: { timeLost: { seconds: 1 } },
+    b: { timeLost: { seconds: 900 }, ...troubled("Error", "CommandNotWrapped") },
     c: { incidents },
-    d: { incidents, ...troubled("Warning", "LinksDegraded") },
-    e: { hang: { pods: ["x"] } },
+    d: { incidents, ...troubled("Warning", "LinksDegraded", { condition: "LinksHealthy" }) },
+    e: troubled("Error", "MemberHangs", { condition: "ApplicationProgressing" }),
   });
   equal(
     sorted.map(({ key }) => key),
-    [..."edcba"],
+    [..."ebdca"],
   );
-  equal(overallFinding(sorted).sentence, "2 of 5 groups need attention.");
+  equal(overallFinding(sorted).sentence, "3 of 5 groups need attention.");
   equal(
     lossesByJob(sorted, NOW).map(({ name }) => name),
     ["b"],

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { bundlesOf, bundleText } from "../static/model/lines.js";
 import { membersOf } from "../static/model/members.js";
 import { seenByName } from "../static/model/observations.js";
-import { freeze, having, intact } from "./samples.js";
+import { freeze, having, intact, lacking } from "./samples.js";
 
 const incidents = [freeze(50)];
 
@@ -25,14 +25,24 @@ function board(changes, views = [], pods = "abc") {
   return [members.map(({ state }) => state).join(" "), ...bundlesOf(status, members).map(bundleText)];
 }
 
-test("a failed member is back only when the group is intact with all its pods", () => {
+test("a failed member is back only when its incident is over", () => {
   equal(board({ incidents }), ["healthy back healthy"]);
-  equal(board({ incidents, fuse: "Burnt" }), ["healthy failed healthy"]);
-  equal(board({ incidents, members: { selected: 3, healthy: 2 } }), ["healthy failed healthy"]);
+  equal(board({ incidents, ...lacking }), ["healthy failed healthy"]);
 });
 
 test("a failed member whose pod was replaced keeps its tile", () => {
-  equal(board({ incidents }, [], "acd"), ["healthy failed healthy healthy"]);
+  equal(board({ incidents }, [], "acd"), ["healthy back healthy healthy"]);
+  equal(board({ incidents, ...lacking }, [], "acd"), ["healthy failed healthy healthy"]);
+});
+
+test("a survivor shows that it was notified only if its own agent says so", () => {
+  const views = [{ self: { name: "a" }, groups: [{ group: "g", burn: {} }] }];
+  equal(board({ incidents, ...lacking }, views), ["notified failed healthy"]);
+});
+
+test("the survivor of a pair, which hears no peer, has not failed", () => {
+  const suspects = [{ podName: "a", verdict: "Isolated" }];
+  equal(board({ incidents, suspects, ...lacking }, [], "ab"), ["suspected failed"]);
 });
 
 test("when the count leaves open which members are healthy, only an observer makes one so", () => {

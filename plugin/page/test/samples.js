@@ -18,7 +18,16 @@ export function freeze(start, changes) {
   const points = { LastHeard: 0, FirstNotified: 2000, Recorded: 3000, Intact: 5000 };
   const timeline = Object.entries(points).map(([event, milliseconds]) => ({ event, milliseconds }));
   const members = [{ name: "b", node: "n2" }];
-  return { id: "1-1", epoch: 1, at: time(start + 3), how: "Frozen", members, timeline, ...changes };
+  return {
+    id: "1-1",
+    epoch: 1,
+    at: time(start + 3),
+    how: "Frozen",
+    message: "b froze. All were notified.",
+    members,
+    timeline,
+    ...changes,
+  };
 }
 
 /** @param {string} type @param {string} status @param {string} reason @returns {Status} */
@@ -30,3 +39,6 @@ export function having(type, status, reason, message = "") {
 export function troubled(severity, reason, changes) {
   return { problems: [{ severity, reason, message: "Container trainer has ended. It holds the GPUs.", ...changes }] };
 }
+
+/** The problem of a group that lacks the member "b". */
+export const lacking = troubled("Error", "MembersMissing", { condition: "Ready", headline: "b froze." });

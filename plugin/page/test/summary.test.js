@@ -1,112 +1,73 @@
+// testing/checks/views has the tests with statuses that the real operator has written.
+
 import { deepStrictEqual as equal } from "node:assert";
 import { test } from "node:test";
-import { findingsOf, reportFindings } from "../static/model/summary.js";
-import { freeze, having, intact, time, troubled } from "./samples.js";
+import { findingsOf } from "../static/model/summary.js";
+import { openIncident, recentIncident } from "../static/model/timeline.js";
+import { freeze, having, intact, lacking, time, troubled } from "./samples.js";
 
 const NOW = 1_000_000;
 const [recent, old] = [[freeze(990)], [freeze(100)]];
-const [short, none] = [{ selected: 3, healthy: 2 }, { selected: 0 }];
-const hang = { pods: ["a"] };
-const stalled = {
-  ...having("Stalled", "True", "ReformManual"),
-  ...troubled("Error", "ReformManual", { condition: "Stalled" }),
-};
+const headline = "Container trainer has ended.";
 
 /** @type {[situation: string, changes: Status, headline: string][]} */
 const CASES = [
-  ["is calm", {}, "Healthy: All 3 members are healthy."],
-  ["has just recovered", { incidents: recent }, "Recovered: b froze."],
-  ["recovered long ago", { incidents: old }, "Healthy: All 3 members are healthy."],
-  ["has been burnt for long", { incidents: old, fuse: "Burnt" }, "Interrupted: b froze."],
-  ["goes on without the member", { incidents: recent, members: short }, "Incomplete: b froze."],
-  ["awaits its first step", { incidents: recent, timeLost: { ongoing: { since: time(990) } } }, "Restarting: b froze."],
-  ["lost its pods after a failure", { incidents: recent, members: none }, "No pods: b froze."],
-  ["has completed", { incidents: [freeze(990, { how: "Left" })], members: none }, "No pods: The group has no pods."],
+  ["is calm", {}, "good Healthy: All 3 members are healthy."],
+  ["has just recovered", { incidents: recent }, "good Healthy: All 3 members are healthy."],
+  ["has just lost a member", { incidents: recent, ...lacking }, "bad Incomplete: b froze."],
+  ["lost a member long ago", { incidents: old, ...lacking }, "bad Incomplete: b froze."],
   [
     "is kept after its job",
-    { incidents: old, members: undefined, ...having("Ready", "False", "Ended") },
-    "Ended: b froze.",
+    { members: undefined, ...having("Ready", "False", "Ended") },
+    "idle Ended: The group has ended.",
   ],
-  ["hangs after an incident", { incidents: recent, hang }, "Hanging: a hangs, and the others wait for it."],
-  ["is deadlocked", { incidents: recent, hang: { pods: [] } }, "Hanging: The job hangs, and no member stands out."],
   [
-    "pauses after an incident",
-    { incidents: recent, ...troubled("Warning", "NoMemberNamed") },
-    "No progress: The job pauses for unusually long, and no member is named.",
+    "is not ready, and has no list of problems",
+    having("Ready", "False", "Burnt"),
+    "warn Not ready: The group is not ready.",
   ],
-  ["has only a suspect", { suspects: [{ podName: "c", verdict: "Unreachable" }] }, "Member down: c stopped answering."],
-  ["lacks a member", { members: short }, "Incomplete: 2 of 3 members are healthy."],
-  ["forms", { fuse: "Forming" }, "Forming: The group is forming."],
-  ["is stalled", stalled, "Stalled: The group needs manual action."],
-  ["has an error that the page does not know", troubled("Error", "Later"), "Error: Container trainer has ended."],
+  ["is stalled", troubled("Error", "ReformManual", { condition: "Stalled", headline }), `bad Stalled: ${headline}`],
+  ["has an error that the page does not know", troubled("Error", "Later", { headline }), `bad Error: ${headline}`],
   [
-    "has lost the container with its devices",
-    {
-      ...having("Ready", "False", "DeviceContainerFailed"),
-      ...troubled("Error", "DeviceContainerFailed", { condition: "Ready" }),
-    },
-    "Error: Container trainer has ended.",
+    "has a warning after an incident",
+    { incidents: recent, ...troubled("Warning", "Later", { headline }) },
+    `warn Warning: ${headline}`,
   ],
-  ["has a warning", troubled("Warning", "Later"), "Warning: Container trainer has ended."],
-  ["has a warning after an incident", { incidents: recent, ...troubled("Warning", "Later") }, "Recovered: b froze."],
-  [
-    "has an error after an incident",
-    { incidents: recent, ...troubled("Error", "Later") },
-    "Error: Container trainer has ended.",
-  ],
+  ["has a problem without a headline", troubled("Warning", "Later"), `warn Warning: ${headline} It holds the GPUs.`],
+  ["is queued", troubled("Warning", "SchedulingGated", { condition: "Ready", headline }), `idle Queued: ${headline}`],
   [
     "has a condition that the operator lists as no problem",
     having("LinksHealthy", "False", "LinksDegraded"),
-    "Healthy: All 3 members are healthy.",
-  ],
-  ["is queued", having("Ready", "False", "SchedulingGated"), "Queued: All pods wait at a scheduling gate."],
-  [
-    "has only stuck pods",
-    { ...having("Ready", "False", "TooFewMembers"), members: none },
-    "Waiting: The group waits for members.",
+    "good Healthy: All 3 members are healthy.",
   ],
 ];
-for (const [situation, changes, headline] of CASES) {
-  test(`a group that ${situation} reads: ${headline}`, () => {
-    const [{ state, sentence }] = findingsOf(intact(changes), NOW);
-    equal(`${state}: ${sentence}`, headline);
+for (const [situation, changes, expected] of CASES) {
+  test(`a group that ${situation} reads: ${expected}`, () => {
+    const [{ tone, state, sentence }] = findingsOf(intact(changes));
+    equal(`${tone} ${state}: ${sentence}`, expected);
   });
 }
 
-test("an earlier recovery is not listed below a hang", () => {
-  equal(findingsOf(intact({ incidents: recent, hang }), NOW).length, 1);
-});
-
-test("a stall is listed below the failure that led to it", () => {
-  const status = intact({ fuse: "Burnt", incidents: recent, ...stalled });
-  equal(
-    findingsOf(status, NOW).map(({ state }) => state),
-    ["Interrupted", "Stalled"],
-  );
-});
-
-test("a report begins with its incident however old, unless the job hangs", () => {
-  equal(reportFindings(intact({ incidents: old }), NOW, old[0])[0].sentence, "b froze.");
-  equal(reportFindings(intact({ incidents: old, hang }), NOW, old[0])[0].state, "Hanging");
-});
-
 test("a problem keeps its whole message and its remedy", () => {
-  const [{ tone, detail, remedy }] = findingsOf(intact(troubled("Error", "Later", { remedy: "Wrap it." })), NOW);
-  equal([tone, detail, remedy], ["bad", "It holds the GPUs.", "Wrap it."]);
+  const [{ detail, remedy }] = findingsOf(intact(troubled("Error", "Later", { headline, remedy: "Wrap it." })));
+  equal([detail, remedy], ["It holds the GPUs.", "Wrap it."]);
 });
 
-test("a hang is not listed again as a problem, but gets its remedy", () => {
-  const problem = troubled("Error", "MemberHangs", { condition: "ApplicationProgressing", remedy: "Set a limit." });
+test("a whole job that has not worked since its restart says so", () => {
+  const [{ detail }] = findingsOf(intact({ timeLost: { ongoing: { since: time(990) } } }));
+  equal(detail, "The job has shown no progress since its restart.");
+});
+
+test("an incident is open while a member lacks, and recent for five minutes after its end", () => {
+  const statuses = [{ incidents: old, ...lacking }, { incidents: recent }, { incidents: old }].map(intact);
+  equal(statuses.map(openIncident), [old[0], undefined, undefined]);
   equal(
-    findingsOf(intact({ hang, ...problem }), NOW).map(({ state, remedy }) => [state, remedy]),
-    [["Hanging", "Set a limit."]],
+    statuses.map((status) => recentIncident(status, NOW)),
+    [undefined, recent[0], undefined],
   );
 });
 
-test("missing members are told once, with the operator's severity", () => {
-  const status = intact({ members: short, ...troubled("Error", "MembersMissing", { condition: "Ready" }) });
-  equal(
-    findingsOf(status, NOW).map(({ tone, state }) => [tone, state]),
-    [["bad", "Incomplete"]],
-  );
+test("an incident after which the group was whole is not opened again by later trouble", () => {
+  const incidents = [freeze(990, { timeline: [{ event: "Whole" }] })];
+  equal(openIncident(intact({ incidents, ...lacking })), undefined);
 });

@@ -5,6 +5,7 @@ import subprocess
 
 import pytest
 from fake_api_server import FakeApiServer
+from fake_jobs import add_operator
 from running_dashboard import running_dashboard
 
 
@@ -12,6 +13,7 @@ from running_dashboard import running_dashboard
 def api(tmp_path):
     """Fails the test if the plugin did anything but read."""
     with FakeApiServer(tmp_path) as server:
+        add_operator(server)
         yield server
     assert {method for method, _ in server.requests} <= {"GET"}
 

@@ -28,6 +28,11 @@ def add_group(api: FakeApiServer, key: str, group: Json) -> Json:
     return api.add("failuregroups", key, spec=group.get("spec", {}) | {"selector": selector}, status=group["status"])
 
 
+def add_operator(api: FakeApiServer) -> None:
+    labels = {"app.kubernetes.io/name": "fusebox-operator"}
+    api.add("deployments", "fusebox-system/operator", labels, status={"readyReplicas": 1})
+
+
 def polled_agents(api: FakeApiServer) -> list[str]:
     """The pod of each request for a view."""
     return re.findall(r"/pods/([^/]+):7118/proxy/v1/view", " ".join(path for _, path in api.requests))

@@ -40,7 +40,28 @@ def test_page_reports_a_lost_cluster_and_then_shows_what_happened_meanwhile(api,
     expect(notice(page)).to_have_count(0)
 
     open_offline(page, saved_in_outage)
-    expect(page.locator("#headline")).to_contain_text("trainer-3 froze")
+    expect(page.locator("#summary")).to_contain_text("trainer-3 froze")
+    expect(notice(page)).to_have_text("When this report was saved: The cluster does not answer.")
+
+
+def test_page_and_report_say_so_while_no_operator_is_ready(api, dashboard, page, tmp_path):
+    add_job(api, scenes.recovered())
+    page.goto(dashboard("ml/trainer"))
+    expect(page.locator("#summary")).to_have_attribute("data-tone", "good")
+    operator = api.state["deployments"][0]
+
+    operator["status"] = {}
+    api.changed("deployments", operator)
+    expect(notice(page, "NoOperator")).to_contain_text("the status may be out of date")
+    expect(page.locator("#summary[data-tone=idle]")).to_contain_text("Last known state")
+    expect(page.locator("[data-phi]")).to_have_count(6)
+    saved = save_report(page, tmp_path)
+
+    operator["status"] = {"readyReplicas": 1}
+    api.changed("deployments", operator)
+    expect(notice(page)).to_have_count(0)
+    open_offline(page, saved)
+    expect(notice(page, "NoOperator")).to_be_visible()
 
 
 def test_dashboard_that_starts_without_a_cluster_shows_the_groups_once_it_answers(api, dashboard, page):
@@ -73,7 +94,7 @@ def test_overview_covers_all_namespaces_unless_one_is_given(options, groups, api
 def test_stored_incident_with_only_a_cause_names_the_member_until_the_status_has_a_timeline(api, dashboard, page):
     group = add_job(api, scenes.causes_only())
     page.goto(dashboard("ml/trainer"))
-    expect(page.locator("#incident")).to_contain_text("trainer-3 stopped answering")
+    expect(page.locator("#incident")).to_contain_text("Unreachable trainer-3")
 
     group["status"] = scenes.status_of(scenes.recovered())
     api.changed("failuregroups", group)

@@ -16,12 +16,12 @@ def test_examples_of_the_guide_print_what_it_shows_and_their_files_open_offline(
         assert run_plugin(*command.split()).stdout == output
 
     open_offline(page, tmp_path / "ml-trainer-incident-2-1.html")
-    expect(page.locator("#headline")).to_contain_text("trainer-3 froze")
+    expect(page.locator("#summary")).to_contain_text("Past incident trainer-3 froze")
     expect(page.locator("[data-event=FirstNotified]")).to_contain_text("2,310 ms")
     expect(page.locator("[data-member]")).to_have_count(6)
 
     open_offline(page, tmp_path / "out-of-memory.html")
-    expect(page.locator("#headline")).to_contain_text("trainer-0 crashed")
+    expect(page.locator("#summary")).to_contain_text("Past incident trainer-0 crashed")
     expect(page.locator("#first-error")).to_contain_text("CUDA out of memory")
 
 
@@ -33,7 +33,7 @@ def test_page_saves_the_selected_incident_without_its_token(api, dashboard, page
     assert file.name == "ml-trainer-incident-1-1.html"
     assert address.split("/")[3] not in file.read_text()
     open_offline(page, file)
-    expect(page.locator("#headline")).to_contain_text("trainer-0 crashed")
+    expect(page.locator("#summary")).to_contain_text("Past incident trainer-0 crashed")
 
 
 def test_report_shows_a_hang_without_an_incident_and_without_the_right_to_list_pods(api, run_plugin, page, tmp_path):
@@ -43,6 +43,12 @@ def test_report_shows_a_hang_without_an_incident_and_without_the_right_to_list_p
     open_offline(page, tmp_path / "ml-trainer.html")
     expect(page.locator("#headline")).to_contain_text("trainer-3 hangs")
     expect(notice(page, "PodsForbidden")).to_be_visible()
+
+
+def test_report_says_so_when_it_replaces_a_file(api, run_plugin):
+    add_job(api, scenes.recovered())
+    first, second = (run_plugin("report", "ml/trainer", "--file=a.html").stdout for _ in range(2))
+    assert second == first.replace("\n", ", in place of the earlier file\n")
 
 
 def test_report_on_standard_output_is_only_the_html(api, run_plugin):

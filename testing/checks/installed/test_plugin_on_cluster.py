@@ -43,7 +43,9 @@ STATUS = {
 }
 
 WHY = f"""\
-whether the job makes progress:
+ml/both now: Error: About Ready.
+
+whether it makes progress:
 Reason: About ApplicationProgressing.
 
 its last error lines:
@@ -57,7 +59,7 @@ Reason: About Ready.
 Reason: About MembersInjected.
 Reason: About Stalled.
 
-earlier incidents:
+incidents so far, newest first:
 {TIME}  epoch 2: gpu failed.
 gpu failed first, with exit code 1, at step 7:
 KeyError
@@ -138,7 +140,7 @@ class TestTenant:
         assert tenant.kubectl("fusebox", "why", "ml/both") == WHY
 
     def test_why_says_so_when_the_fuse_has_never_burnt(self, tenant):
-        assert tenant.kubectl("fusebox", "why", "exists").startswith("The fuse of this group has never burnt.\n")
+        assert "\n\nThe fuse of this group has never burnt.\n" in tenant.kubectl("fusebox", "why", "exists")
 
     def test_cost_prints_the_time_lost(self, tenant):
         _, row = tenant.kubectl("fusebox", "cost", "ml/both").splitlines()

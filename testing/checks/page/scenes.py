@@ -1,4 +1,4 @@
-"""Invented messages of the stream, one for each thing that the page can show."""
+"""Invented messages of the stream, for the page's layout. testing/checks/views has statuses of the real operator."""
 
 from datetime import UTC, datetime, timedelta
 from typing import Any
@@ -10,8 +10,22 @@ VICTIM = "trainer-3"
 MARKUP = "</script><img src=x onerror=alert(1)><!-- \"'&amp;"
 HOSTILE = MARKUP + "\x1b[31m\u202e" + "W" * 2048
 UNTIL_BURN = {"LastHeard": 0, "Suspected": 2055, "FirstNotified": 2310, "LastNotified": 2318, "Recorded": 2320}
-AFTER_BURN = {"CommandsEnded": 2750, "NextEpoch": 4100, "Intact": 4480, "CommandsStarted": 4610, "FirstStep": 7020}
+AFTER_BURN = {
+    "CommandsEnded": 2750,
+    "NextEpoch": 4100,
+    "Intact": 4480,
+    "Whole": 4480,
+    "CommandsStarted": 4610,
+    "FirstStep": 7020,
+}
 ERROR = ['  File "train.py", line 88, in step', "    loss.backward()", "RuntimeError: CUDA out of memory"]
+WORDS = {
+    "Killed": "was killed",
+    "Frozen": "froze",
+    "Crashed": "crashed",
+    "Silent": "was silent",
+    "CutOff": "was cut off",
+}
 LINKS = {"Killed": "Refused", "Frozen": "Unresponsive", "Silent": "Silent", "CutOff": "Silent"}
 
 
@@ -35,7 +49,10 @@ def problem(severity: str, reason: str, text: str, **fields: str) -> Json:
 def incident(epoch: int, how: str, pod: Json, age: int, points: dict[str, int]) -> Json:
     timeline = [{"event": event, "milliseconds": offset} for event, offset in points.items()]
     cause = f"Unreachable {pod['name']} (4 of 5 votes)"
-    return dict(id=f"{epoch}-1", epoch=epoch, at=ago(age), cause=cause, how=how, members=[pod], timeline=timeline)
+    story = {"message": f"{pod['name']} {WORDS[how]}. 5 other members were notified.", "notifiedMembers": 5}
+    return (
+        dict(id=f"{epoch}-1", epoch=epoch, at=ago(age), cause=cause, how=how, members=[pod], timeline=timeline) | story
+    )
 
 
 def calm(size: int = 6, per_node: int = 2) -> Json:
@@ -81,6 +98,7 @@ def failed(how: str = "Killed", size: int = 6, per_node: int = 2) -> Json:
     status["incidents"][0] = incident(2, how, message["pods"][KEY][3], 3, UNTIL_BURN)
     status.update(epoch=2, fuse="Burnt", timeLost={"interruptions": 1, "seconds": 7, "ongoing": {"since": ago(5)}})
     status["members"]["healthy"] -= 1
+    status["problems"] = [problem("Error", "Burnt", "It waits.", condition="Ready", headline=f"{VICTIM} {WORDS[how]}.")]
     for view in message["views"][KEY]:
         for subject in view["groups"][0]["subjects"]:
             if subject["name"] == VICTIM:
@@ -94,6 +112,8 @@ def hanging(size: int = 6, per_node: int = 2) -> Json:
     process = {"member": VICTIM, "rank": 26, "pid": 71, "location": "data.py:41"}
     status_of(message)["hang"] = {"pods": [VICTIM], "processes": [process], "errorLines": ["loading shard 17"]}
     status_of(message)["conditions"].append(condition("ApplicationProgressing", "False", "MemberHangs", text))
+    fields = {"condition": "ApplicationProgressing", "headline": f"{VICTIM} hangs, and the others wait for it."}
+    status_of(message)["problems"] = [problem("Error", "MemberHangs", text, **fields)]
     return message
 
 
@@ -104,6 +124,7 @@ def deadlocked() -> Json:
     status["timeLost"]["hangs"] = {"count": 1, "seconds": 300, "recent": [{"since": ago(600), "seconds": 300}]}
     text = "No progress for 12 s. All 6 ranks wait."
     status["conditions"].append(condition("ApplicationProgressing", "Unknown", "NoMemberNamed", text))
+    status["problems"] = [problem("Error", "NoMemberNamed", text, condition="ApplicationProgressing")]
     return message
 
 
@@ -135,7 +156,7 @@ def causes_only() -> Json:
     message = recovered()
     del status_of(message)["runTime"]
     for record in status_of(message)["incidents"]:
-        del record["how"], record["members"], record["timeline"]
+        del record["how"], record["members"], record["timeline"], record["message"]
     return message
 
 
@@ -179,7 +200,7 @@ def hostile() -> Json:
     status["incidents"][0]["timeline"][1]["event"] = HOSTILE
     status["hang"] = {"pods": [HOSTILE], "processes": [{"member": HOSTILE, "location": HOSTILE}], "output": HOSTILE}
     status["conditions"] = [condition("Stalled", "True", HOSTILE, HOSTILE)]
-    status["problems"] = [problem(HOSTILE, HOSTILE, HOSTILE, remedy=HOSTILE)]
+    status["problems"] = [problem(HOSTILE, HOSTILE, HOSTILE, headline=HOSTILE, remedy=HOSTILE)]
     message["groups"][KEY]["spec"] = {"remediation": {"pauseRequests": [HOSTILE]}}
     message["groups"][f"ml/{HOSTILE}"] = message["groups"][KEY]
     message["source"]["context"] = HOSTILE

@@ -1,5 +1,7 @@
 """What the page says about failures, about what it cannot see, and about text that it cannot trust."""
 
+import re
+
 import pytest
 import scenes
 from playwright.sync_api import expect
@@ -19,10 +21,13 @@ CROSSED_BY_A_LINE = """() => {
 def test_failed_member_is_named_during_the_incident_and_after_the_recovery(show, page, stream):
     show(scenes.calm())
     expect(page.locator("#headline")).to_have_text("All 6 members are healthy.")
-    for message, state in ((scenes.failed("Frozen"), "failed"), (scenes.recovered("Frozen"), "back")):
+    for message, state, summary in (
+        (scenes.failed("Frozen"), "failed", r"^trainer-3 froze\."),
+        (scenes.recovered("Frozen"), "back", r"^All 6 members are healthy\.Past incident trainer-3 froze\."),
+    ):
         stream.send(message)
         expect(page.locator(f"[data-node=gpu-2] [data-member=trainer-3][data-state={state}]")).to_be_in_viewport()
-        expect(page.locator("#headline")).to_have_text("trainer-3 froze.")
+        expect(page.locator("#summary")).to_have_text(re.compile(summary))
         expect(page.locator("[data-event=FirstNotified]")).to_contain_text("2,310 ms")
 
 
@@ -58,12 +63,13 @@ def test_of_a_thousand_nodes_the_worst_are_shown_and_the_rest_on_request(show, p
 
 
 def test_lost_connection_marks_the_last_state_and_ends_by_itself(show, page, stream):
-    show(scenes.calm())
+    show(scenes.recovered())
+    expect(page.locator("#save")).to_be_visible()
     with page.expect_response(lambda response: response.status == 503):
         stream.send(None)
     expect(page.locator("[data-notice=Disconnected]")).to_be_visible()
     expect(page.locator("#summary")).to_contain_text("Last known state")
-    expect(page.locator("[data-phi]")).to_have_count(0)
+    expect(page.locator("[data-phi], #save")).to_have_count(0)
     stream.send(scenes.failed())
     expect(page.locator("#headline")).to_have_text("trainer-3 was killed.")
     expect(page.locator("[data-notice]")).to_have_count(0)
@@ -79,9 +85,53 @@ def test_missing_rights_are_named_and_the_rest_is_shown(show, page, stream):
     expect(page.locator("[data-member]")).to_have_text(["trainer-3Killed"])
 
 
-def test_stored_incident_with_only_a_cause_names_the_member_but_not_how_it_failed(show, page):
+def test_suspicion_of_a_new_fault_hides_the_past_incident(show, page):
+    show(scenes.recovered("Crashed") | {"views": scenes.failed("Frozen")["views"]})
+    expect(page.locator("#headline")).to_have_text("trainer-3 is suspected.")
+    expect(page.locator("#summary")).not_to_contain_text("crashed")
+
+
+def test_refusal_of_the_demo_goes_away(show, page):
+    page.clock.install()
+    show(scenes.demo(scenes.calm()), "")
+    page.locator("[data-action=kill]").click()
+    expect(page.locator(".demo")).to_contain_text("Refused")
+    page.clock.run_for(5000)
+    assert "Refused" not in page.locator(".demo").inner_text()
+
+
+def test_names_that_differ_only_in_their_middle_stay_apart(show, page):
+    message = scenes.recovered()
+    for rank, pod in enumerate(message["pods"][scenes.KEY]):
+        pod.update(
+            name=f"pretraining-workers-{rank}-of-the-team",
+            node=f"ip-10-0-1-17{rank // 2}.eu-central-1.compute.internal",
+        )
+    show(message)
+    expect(page.locator(".node-name")).to_have_text([f"ip-10-0-1-17{node}…" for node in range(3)])
+    assert len(set(page.locator(".tile strong").all_inner_texts())) == 6
+    page.set_viewport_size({"width": 320, "height": 640})
+    names = page.locator(".incidents span, .node-name, .tile strong")
+    assert names.evaluate_all("all => all.filter(each => each.scrollWidth > each.clientWidth + 1).length") == 0
+
+
+def test_phone_shows_a_members_details_and_the_banner_of_a_lost_server_without_scrolling(show, page, stream):
+    page.set_viewport_size({"width": 320, "height": 640})
+    show(scenes.recovered())
+    page.locator("[data-member=trainer-0]").click()
+    expect(page.locator("#member h3")).to_be_in_viewport()
+    page.locator("#conditions summary").click()
+    lines = (
+        "cell => { const range = new Range(); range.selectNodeContents(cell); return range.getClientRects().length }"
+    )
+    assert page.locator("#conditions td").first.evaluate(lines) == 1
+    stream.send(None)
+    expect(page.locator("[data-notice=Disconnected]")).to_be_in_viewport()
+
+
+def test_stored_incident_with_only_a_cause_shows_that(show, page):
     show(scenes.causes_only())
-    expect(page.locator("#headline")).to_have_text("trainer-3 stopped answering.")
+    expect(page.locator("#incident")).to_contain_text("Unreachable trainer-3 (4 of 5 votes)")
     expect(page.locator("#life .work")).to_have_count(0)
 
 

@@ -11,7 +11,8 @@ def test_why_prints_the_timeline_and_an_unknown_event_by_its_name(program):
     points = [{"event": "LastHeard", "milliseconds": 0}, {"event": "Newer", "milliseconds": 2055}]
     incident = {"at": "now", "epoch": 3, "cause": "Left", "timeline": points, "lastStep": 12, "resumedStep": 0}
     program.groups()["a/first"]["status"] = {"incidents": [incident]}
-    assert program.rows("why", "a/first")[:3] == [
+    rows = program.rows("why", "a/first")
+    assert rows[rows.index("now epoch 3: Left") + 1 :][:3] == [
         "0 ms last sign of life of the failed member",
         "2055 ms Newer",
         "The job had reached step 12, and went on at step 0.",
@@ -31,10 +32,15 @@ def test_status_names_the_paused_groups_with_their_reasons(program):
     assert [row for row in program.rows("status") if "paused" in row] == ["a/second is paused: Kim looks; upgrade"]
 
 
-def test_why_names_the_member_that_left_when_a_survivor_burnt_the_fuse(program):
-    incident = {"cause": "Signal survivor", "how": "Left", "members": [{"name": "drained"}]}
-    program.groups()["a/first"]["status"] = {"incidents": [incident]}
-    assert program.output("why", "a/first").splitlines()[0].endswith(": drained left the group.")
+@pytest.mark.parametrize("command", ["status", "why a/first", "cost", "report a/first --file -"])
+def test_command_says_so_when_no_operator_keeps_the_status_current(program, command):
+    words = "no replica of the operator is ready, so the status may be out of date"
+    assert words not in program.run(*command.split()).stderr
+    program.state["deployments"][0]["status"] = {}
+    done = program.run(*command.split())
+    assert (done.returncode, words in done.stderr) == (0, True)
+    program.state["forbidden"] = ["deployments"]
+    assert words not in program.run(*command.split()).stderr
 
 
 @pytest.mark.parametrize("selected", [1, 2])

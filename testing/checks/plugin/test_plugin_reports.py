@@ -30,7 +30,7 @@ def test_cost_says_so_when_the_namespace_has_no_group(program):
 def test_why_removes_control_characters_from_the_status(program):
     text = "epoch 3: \33]0;title\7\33[2Jmüde, 木\r\x7f\x9b1m\tend"
     program.groups()["a/first"]["status"] = {"incidents": [{"firstError": {"pod": "p", "errorLines": text}}]}
-    assert program.output("why", "first", "-n", "a").splitlines()[2] == "epoch 3: ]0;title[2Jmüde, 木1m\tend"
+    assert "epoch 3: ]0;title[2Jmüde, 木1m\tend" in program.output("why", "first", "-n", "a").splitlines()
 
 
 @pytest.mark.parametrize("form", [*SELECTORS, "empty"])

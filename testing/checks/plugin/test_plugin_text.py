@@ -24,7 +24,7 @@ def fill(cluster, text):
     cluster.add("events", "a/event", involvedObject={"kind": "FailureGroup", "name": "first"}, reason="R", message=text)
 
 
-@pytest.mark.parametrize(("command", "fields"), [("status", 3), ("why", 9), ("matrix", 1)])
+@pytest.mark.parametrize(("command", "fields"), [("status", 3), ("why", 10), ("matrix", 1)])
 def test_each_field_is_printed_whole_and_without_control_characters(program, command, fields):
     fill(program, HOSTILE)
     output = program.output(command, "a/first")

@@ -59,6 +59,19 @@ export function isStale(facts) {
 }
 
 /**
+ * Whether the statuses may be out of date: the page does not get them, or no operator writes them.
+ * @param {{notices: Notice[]}} facts
+ */
+export function isOutdated(facts) {
+  return isStale(facts) || hasNotice(facts, "NoOperator");
+}
+
+/** @param {{notices: Notice[]}} facts @param {string} code */
+export function hasNotice(facts, code) {
+  return facts.notices.some((notice) => notice.code === code);
+}
+
+/**
  * The condition of that type, if it has that value.
  * @param {Status} status
  * @param {string} type

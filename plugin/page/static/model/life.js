@@ -1,8 +1,9 @@
 // A job's life as work and lost time.
 
+import { isService } from "./kinds.js";
 import { isHanging } from "./summary.js";
 import { duration } from "./text.js";
-import { isInterrupted, spanOf } from "./timeline.js";
+import { isInterrupted, openIncident, spanOf } from "./timeline.js";
 
 /**
  * @typedef {{kind: "gap", start: number, failure: number, burn: number, end: number, incident: Incident}} Gap
@@ -40,6 +41,7 @@ export function hungMilliseconds({ timeLost, hang }, now) {
  * @param {number} now
  */
 export function lostMilliseconds(status, now) {
+  if (isService(status)) return 0;
   const { seconds = 0, ongoing } = status.timeLost ?? {};
   return seconds * 1000 + since(ongoing?.since, now) + hungMilliseconds(status, now);
 }
@@ -79,6 +81,14 @@ export function goodput(status, now) {
 }
 
 /**
+ * An elastic job works again long before its lost member is back.
+ * @param {Incident} incident
+ */
+function untilResumed(incident) {
+  return { ...incident, timeline: incident.timeline?.filter(({ event }) => event !== "Whole") };
+}
+
+/**
  * The time that each incident took, oldest first and without overlap.
  * @param {Status} status
  * @param {number} now
@@ -87,9 +97,10 @@ export function gapsOf(status, now) {
   /** @type {Gap[]} */
   const gaps = [];
   for (const incident of [...(status.incidents ?? [])].reverse()) {
-    const span = spanOf(incident);
+    const span = spanOf(isService(status) ? incident : untilResumed(incident));
     if (Number.isNaN(span.start)) continue;
-    const lasts = incident === status.incidents?.[0] && isInterrupted(status);
+    const lasts =
+      incident === status.incidents?.[0] && (isService(status) ? openIncident(status) : isInterrupted(status));
     const start = Math.max(span.start, gaps.at(-1)?.end ?? 0);
     const end = Math.max(start, span.end, lasts ? now : 0);
     gaps.push({

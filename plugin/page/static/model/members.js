@@ -2,13 +2,14 @@
 
 import { failureOf, failureOfSuspect } from "./failure.js";
 import { typical } from "./observations.js";
-import { hungMembers, isWhole } from "./summary.js";
+import { hungMembers } from "./summary.js";
 import { compareNames, duration, nameList, number } from "./text.js";
+import { openIncident } from "./timeline.js";
 
 /**
  * @import { Observation, Seen } from "./observations.js"
  * @import { Finding } from "./summary.js"
- * @typedef {"failed" | "hangs" | "suspected" | "back" | "starting" | "leaving" | "waits" | "finished" | "unknown" | "healthy"} State
+ * @typedef {"failed" | "hangs" | "suspected" | "back" | "starting" | "leaving" | "waits" | "notified" | "finished" | "unknown" | "healthy"} State
  * @typedef {{state: State, label: string, how?: string, note?: string}} Judgement
  * @typedef {Judgement & Seen & {name: string, node: string, live?: Observation, suspect?: Suspect}} Member
  */
@@ -20,16 +21,17 @@ import { compareNames, duration, nameList, number } from "./text.js";
 const NOTABLE = ["failed", "hangs", "suspected", "back", "starting", "leaving"];
 
 /**
- * A failed member keeps its tile after its pod is gone, for as long as the headline names it.
+ * A failed member keeps its tile after its pod is gone, for as long as the summary names it.
  * @param {Status} status
  * @param {Pod[] | undefined} pods Undefined if they cannot be read.
  * @param {Map<string, Seen>} seen
- * @param {Incident} [incident] The incident in the headline.
+ * @param {Incident} [incident] The incident in the summary.
  * @returns {Member[]}
  */
 export function membersOf(status, pods, seen, incident) {
   const failure = incident && failureOf(incident);
-  const named = failure && !failure.planned ? failure.names : [];
+  const named = failure && !failure.planned && failure.how !== "LinkBroken" ? failure.names : [];
+  const lasts = incident === openIncident(status);
   const hung = hungMembers(status);
   const suspects = new Map(status.suspects?.map((suspect) => [suspect.podName, suspect]));
   const podOf = new Map(pods?.map((pod) => [pod.name, pod]));
@@ -38,14 +40,18 @@ export function membersOf(status, pods, seen, incident) {
   const others = [...names].filter((name) => !named.includes(name) && !suspects.has(name) && !byPod(podOf.get(name)));
   const othersHealthy = (status.members?.healthy ?? 0) >= others.length;
 
-  /** @param {string} name @param {Observation | undefined} live @returns {Judgement} */
-  function judge(name, live) {
+  /** @param {string} name @param {Observation | undefined} live @param {GroupView} [own] @returns {Judgement} */
+  function judge(name, live, own) {
     const pod = podOf.get(name);
     const suspect = suspects.get(name);
     const failed = named.includes(name) ? failure : suspect && failureOfSuspect(status, suspect);
     const gone = pods && !pod;
     if (hung.includes(name)) return { state: "hangs", label: "Hangs", how: "Hung" };
-    if (failed && (suspect || gone || byPod(pod) || !isWhole(status))) {
+    // When a member only hears too few peers, their failure explains it.
+    if (suspect?.verdict === "Isolated" && lasts && named.length > 0 && !named.includes(name)) {
+      return { state: "suspected", label: "Hears too few" };
+    }
+    if (failed && (suspect || lasts)) {
       return { state: "failed", label: failed.label, how: failed.how, note: gone ? "pod is gone" : undefined };
     }
     const notRunning = byPod(pod);
@@ -53,7 +59,8 @@ export function membersOf(status, pods, seen, incident) {
     if (live?.state === "Suspected" || live?.state === "Failed") return { state: "suspected", label: "Suspected" };
     const healthy = othersHealthy || live?.state === "Healthy";
     if (healthy && hung.length > 0) return { state: "waits", label: "Waits" };
-    if (failed) return { state: "back", label: failed.label, how: failed.how, note: pod ? "now back" : "earlier" };
+    if (failed) return { state: "back", label: failed.label, how: failed.how, note: backNote(pod, gone) };
+    if (own?.burn) return { state: "notified", label: "Notified" };
     return healthy ? { state: "healthy", label: "Healthy" } : { state: "unknown", label: "Pod runs" };
   }
 
@@ -63,7 +70,7 @@ export function membersOf(status, pods, seen, incident) {
     const recorded = incident?.members?.find((member) => member.name === name);
     const node = podOf.get(name)?.node || suspect?.nodeName || recorded?.node || seenOn || "";
     const live = typical(observations);
-    return { name, node, observations, own, live, suspect, ...judge(name, live) };
+    return { name, node, observations, own, live, suspect, ...judge(name, live, own) };
   });
 }
 
@@ -74,6 +81,12 @@ function byPod(pod) {
   if (pod?.phase === "Failed") return { state: "leaving", label: "Pod failed" };
   if (pod?.phase === "Pending") return { state: "starting", label: "Pending" };
   return undefined;
+}
+
+/** @param {Pod | undefined} pod @param {boolean | undefined} gone */
+function backNote(pod, gone) {
+  if (gone) return "now replaced";
+  return pod ? "now back" : "earlier";
 }
 
 /** @param {Member[]} members */
@@ -94,10 +107,10 @@ export function notable(members) {
 
 /** @param {Member[]} members @returns {Finding[]} */
 export function liveFindings(members) {
-  const names = members.filter((member) => member.state === "suspected").map((member) => member.name);
+  const names = members.filter(({ state, suspect }) => state === "suspected" && !suspect).map((member) => member.name);
   const sentence = `${nameList(names)} ${names.length > 1 ? "are" : "is"} suspected.`;
   const detail = "Observers get no answer. The status has no verdict yet.";
-  return names.length > 0 ? [{ tone: "warn", state: "Suspicion", sentence, detail }] : [];
+  return names.length > 0 ? [{ tone: "warn", state: "Suspicion", sentence, detail, acute: true }] : [];
 }
 
 /**
@@ -112,11 +125,9 @@ export function stepOf(status, members) {
 
 /** @param {Member} member */
 export function memberSentences({ label, note, suspect, own }) {
-  const repair = suspect?.action !== "None" && suspect?.action;
   return [
     note ? `${label}, ${note}.` : `${label}.`,
     suspect?.votes && `${suspect.votes} of ${suspect.observers ?? "its"} observers voted against it.`,
-    repair && `The repair is ${repair}${suspect?.blockedBy ? `, and ${suspect.blockedBy} blocks it` : ""}.`,
     own?.step !== undefined && `It is at step ${number(own.step)}.`,
     own?.idleMilliseconds && `Its last progress was ${duration(own.idleMilliseconds)} ago.`,
   ].filter(Boolean);

@@ -1,6 +1,6 @@
 // What the page cannot show, why, and what the reader can do about it.
 
-import { isStale } from "./facts.js";
+import { isOutdated } from "./facts.js";
 import { lookUp } from "./text.js";
 
 /**
@@ -22,6 +22,10 @@ const WORDS = {
   NoCRD: [
     "Fusebox is not installed in this cluster.",
     "The CustomResourceDefinition of FailureGroups is missing. Install the chart, and the page goes on by itself.",
+  ],
+  NoOperator: [
+    "No replica of the operator is ready, so the status may be out of date.",
+    "Agents still notify each other, but nothing is repaired. Run kubectl fusebox check.",
   ],
   GroupsForbidden: [
     "Your account may not read FailureGroups here.",
@@ -65,6 +69,14 @@ const WORDS = {
  */
 export function noticesOf(facts, key) {
   const sent = facts.notices.filter(({ code }) => key || !/^(Views|Pods)/.test(code)).map(explain);
+  // A report does nothing further, so it has no advice.
+  if (facts.source?.kind === "report") {
+    return sent.map((notice) => ({
+      ...notice,
+      sentence: `When this report was saved: ${notice.sentence}`,
+      advice: "",
+    }));
+  }
   const severe = sent.filter((notice) => notice.severe);
   // An outage explains all else that is missing.
   return severe.length > 0 || !facts.source ? severe : [...derive(facts, key), ...sent];
@@ -86,5 +98,5 @@ function derive({ groups, source }, key) {
 /** @param {Notice} notice @returns {Explained} */
 function explain(notice) {
   const [sentence, advice] = lookUp(WORDS, notice.code) ?? [`The server reports ${notice.code}.`, ""];
-  return { ...notice, sentence, advice, severe: notice.code === "NoCRD" || isStale({ notices: [notice] }) };
+  return { ...notice, sentence, advice, severe: notice.code === "NoCRD" || isOutdated({ notices: [notice] }) };
 }

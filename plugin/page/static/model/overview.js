@@ -1,20 +1,23 @@
 // All groups at a glance: their order, and where time was lost.
 
+import { isService } from "./kinds.js";
 import { gapsOf, lostMilliseconds, lostText } from "./life.js";
-import { findingsOf, TONES } from "./summary.js";
+import { findingsOf, pastFinding } from "./summary.js";
 import { compareNames, count, duration, number } from "./text.js";
+import { recentIncident } from "./timeline.js";
 
 /**
  * @import { Finding } from "./summary.js"
- * @typedef {{key: string, group: Group, status: Status, finding: Finding, lost: number}} Row
+ * @typedef {{key: string, group: Group, status: Status, finding: Finding, past?: Finding, lost: number}} Row
  * @typedef {{name: string, milliseconds: number, time: string, note: string}} Loss
  */
 
+const WORST_FIRST = ["bad", "warn", "good", "idle"];
 const LOSSES_SHOWN = 5;
 const NOT_THE_NODES_FAULT = ["Left", "Joined", "Unclear"];
 
 /**
- * Worst first, then by time lost, then by name.
+ * Worst first. In each tone, trouble now goes before a gap in the set-up, and history only settles a tie.
  * @param {Map<string, Group>} groups
  * @param {number} now
  * @returns {Row[]}
@@ -23,15 +26,23 @@ export function rowsOf(groups, now) {
   return [...groups]
     .map(([key, group]) => {
       const status = group.status ?? {};
-      const finding = findingsOf(status, now).reduce((worst, next) => (byTone(next, worst) < 0 ? next : worst));
-      return { key, group, status, finding, lost: lostMilliseconds(status, now) };
+      const [finding] = findingsOf(status);
+      const incident = finding.acute ? undefined : recentIncident(status, now);
+      return {
+        key,
+        group,
+        status,
+        finding,
+        past: incident && pastFinding(incident),
+        lost: lostMilliseconds(status, now),
+      };
     })
-    .sort((a, b) => byTone(a.finding, b.finding) || b.lost - a.lost || compareNames(a.key, b.key));
+    .sort((a, b) => rank(a) - rank(b) || compareNames(a.key, b.key));
 }
 
-/** @param {Finding} a @param {Finding} b */
-function byTone(a, b) {
-  return TONES.indexOf(a.tone) - TONES.indexOf(b.tone);
+/** @param {Row} row */
+function rank({ finding, past }) {
+  return 4 * WORST_FIRST.indexOf(finding.tone) + (finding.acute ? 0 : 2) + (past ? 0 : 1);
 }
 
 /** @param {Row[]} rows @param {string} filter */
@@ -44,11 +55,10 @@ export function matching(rows, filter) {
 
 /** @param {Row[]} rows @returns {Finding} */
 export function overallFinding(rows) {
-  const [bad = 0, warn = 0, past = 0] = TONES.map((tone) => rows.filter((row) => row.finding.tone === tone).length);
+  const [bad = 0, warn = 0] = WORST_FIRST.map((tone) => rows.filter((row) => row.finding.tone === tone).length);
   const troubled = bad + warn;
-  const detail = past
-    ? `${count(past, troubled ? "other group" : "group")} had an incident in the last five minutes.`
-    : "";
+  const past = rows.filter((row) => row.past && row.finding.tone === "good").length;
+  const detail = past ? `${count(past, troubled ? "other group" : "group")} recovered in the last five minutes.` : "";
   if (troubled === 0) return { tone: "good", state: "Calm", sentence: "No group needs attention.", detail };
   const sentence = `${number(troubled)} of ${count(rows.length, "group")} ${troubled === 1 ? "needs" : "need"} attention.`;
   return { tone: bad ? "bad" : "warn", state: "Attention", sentence, detail };
@@ -62,7 +72,7 @@ export function lossesByJob(rows, now) {
       const hangs = (status.timeLost?.hangs?.count ?? 0) + (status.hang?.since ? 1 : 0);
       const note = [times && count(times, "interruption"), hangs && count(hangs, "hang")].filter(Boolean).join(", ");
       const loss = { name: key, milliseconds: lost, time: lostText(status, now), note };
-      return times || lost ? [loss] : [];
+      return (times || lost) && !isService(status) ? [loss] : [];
     }),
   );
 }
@@ -75,7 +85,7 @@ export function lossesByJob(rows, now) {
 export function lossesByNode(rows, now) {
   /** @type {Map<string, {milliseconds: number, incidents: number}>} */
   const sums = new Map();
-  for (const { incident, start, end } of rows.flatMap((row) => gapsOf(row.status, now))) {
+  for (const { incident, start, end } of rows.flatMap(({ status }) => (isService(status) ? [] : gapsOf(status, now)))) {
     if (NOT_THE_NODES_FAULT.includes(incident.how ?? "")) continue;
     const nodes = new Set(incident.members?.flatMap((member) => member.node || []));
     for (const node of nodes) {

@@ -1,5 +1,6 @@
 // Numbers, times and names as people read them.
 
+const LONGEST_NAME = 64;
 const NUMBERS = new Intl.NumberFormat("en-US", { maximumFractionDigits: 0 });
 
 /** Sorts trainer-2 before trainer-10. */
@@ -68,9 +69,30 @@ export function shorten(text, length) {
   return `${letters.slice(0, head).join("")}…${letters.slice(head + 1 - length).join("")}`;
 }
 
+/**
+ * Shortens names that stand side by side, and keeps them apart: only words that all long ones share at their end or their
+ * beginning are left out. What remains may still be longer than wanted.
+ * @param {string[]} names
+ * @param {number} length
+ * @returns {(name: string) => string}
+ */
+export function shortener(names, length) {
+  const long = [...new Set(names)].filter((name) => name.length > length);
+  if (long.length < 2) return (name) => shorten(name, length);
+  let parts = long.map((name) => name.split(/(?=[-.])/));
+  const fits = () => parts.every((words) => words.join("").length < length);
+  /** @param {number} place */
+  const shared = (place) => parts.every((words) => words.length > 1 && words.at(place) === parts[0]?.at(place));
+  let [before, after] = ["", ""];
+  for (; !fits() && shared(-1); after = "…") parts = parts.map((words) => words.slice(0, -1));
+  for (; !fits() && shared(0); before = "…") parts = parts.map((words) => words.slice(1));
+  const short = new Map(long.map((name, index) => [name, before + parts[index]?.join("") + after]));
+  return (name) => shorten(short.get(name) ?? name, LONGEST_NAME);
+}
+
 /** @param {string[]} names */
 export function nameList(names) {
-  const shown = names.slice(0, names.length > 3 ? 2 : 3).map((name) => shorten(name, 64));
+  const shown = names.slice(0, names.length > 3 ? 2 : 3).map((name) => shorten(name, LONGEST_NAME));
   if (names.length > 3) shown.push(`${names.length - 2} more`);
   return shown.length > 1 ? `${shown.slice(0, -1).join(", ")} and ${shown.at(-1)}` : shown.join("");
 }

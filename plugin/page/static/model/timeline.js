@@ -1,13 +1,15 @@
 // The times of one incident.
 
-import { count, lookUp, number } from "./text.js";
+import { condition } from "./facts.js";
+import { failureOf } from "./failure.js";
+import { count, duration, lookUp, number } from "./text.js";
 
-/** A group may recover within a second, so its newest incident stays in the headline for this long. */
+/** A group may recover within a second, so its newest incident is mentioned for this long afterwards. */
 const RECENT_MILLISECONDS = 300_000;
 
 /** @type {Record<string, string>} */
 const LABELS = {
-  LastProgress: "Last progress of the job",
+  LastProgress: "Last progress",
   LastHeard: "Last sign of life",
   CommandFailed: "Command failed",
   Suspected: "First vote against it",
@@ -17,10 +19,12 @@ const LABELS = {
   Recorded: "Incident recorded",
   LeftServices: "Pod left its Services",
   BackInServices: "Pod back in its Services",
+  Unready: "Pod unready or deleted",
   CommandsEnded: "All commands ended",
   Repaired: "Repair ended",
   NextEpoch: "Next epoch began",
-  Intact: "Group intact again",
+  Intact: "New fuse intact",
+  Whole: "All members healthy",
   CommandsStarted: "All commands running",
   FirstProgress: "First new progress",
   FirstStep: "First new step",
@@ -37,21 +41,22 @@ export function offsetOf(incident, event) {
 }
 
 /**
- * When the incident began, the member failed, the fuse burnt, and its last point, since 1970. The time from the last
- * step to the failure is lost, but there was nothing to detect yet, except in a hang.
+ * When the incident began, the failure first showed, all members were notified, and its last point, since 1970. The time
+ * from the last step to the failure is lost, but there was nothing to detect yet, except in a hang.
  * @param {Incident} incident
  */
 export function spanOf(incident) {
   const recorded = offsetOf(incident, "Recorded") ?? 0;
   const start = Date.parse(incident.at) - recorded;
-  const burn = start + (offsetOf(incident, "FirstNotified") ?? recorded);
+  const burn = start + (offsetOf(incident, "LastNotified") ?? offsetOf(incident, "FirstNotified") ?? recorded);
   const firstSign = incident.timeline?.find(({ event }) => event !== "LastProgress" || incident.how === "Hung");
   const failure = Math.min(burn, start + (firstSign?.milliseconds ?? 0));
   return { start, failure, burn, end: start + (incident.timeline?.at(-1)?.milliseconds ?? 0) };
 }
 
 /**
- * The rows of a waterfall chart. `from` and `to` are shares of the whole timeline.
+ * The rows of a waterfall chart. `milliseconds` count from the failure's first sign, and `from` and `to` are shares of
+ * the whole timeline.
  * @param {Incident} incident
  */
 export function waterfall(incident) {
@@ -65,7 +70,7 @@ export function waterfall(incident) {
   return (incident.timeline ?? []).map(({ event, milliseconds = 0 }, index, points) => ({
     event,
     label: lookUp(LABELS, event) ?? event,
-    milliseconds,
+    milliseconds: start + milliseconds - failure,
     from: (points[index - 1]?.milliseconds ?? 0) / whole,
     to: milliseconds / whole,
     phase: phaseUntil(start + milliseconds),
@@ -89,11 +94,36 @@ export function isInterrupted(status) {
 }
 
 /**
- * The newest incident, while it lasts and for five minutes afterwards.
+ * How many members were notified, and how fast; undefined if the incident does not say.
+ * @param {Incident} incident
+ */
+export function notificationOf(incident) {
+  const { notifiedMembers = 0 } = incident;
+  if (notifiedMembers === 0 || offsetOf(incident, "FirstNotified") === undefined) return undefined;
+  const { failure, burn } = spanOf(incident);
+  const { how, names } = failureOf(incident);
+  const members = count(notifiedMembers, names.length > 0 && how !== "LinkBroken" ? "other member" : "member");
+  return { members, time: duration(Math.max(1, burn - failure)) };
+}
+
+/**
+ * The newest incident, for as long as the group has not been whole again, however old it is.
+ * @param {Status} status
+ */
+export function openIncident(status) {
+  const newest = status.incidents?.[0];
+  const lacksMembers = status.problems?.some((each) => each.condition === "Ready" && each.severity === "Error");
+  return newest && lacksMembers && offsetOf(newest, "Whole") === undefined ? newest : undefined;
+}
+
+/**
+ * The newest incident, for five minutes after its end, and in a group that is only kept for its incidents.
  * @param {Status} status
  * @param {number} now
  */
-export function currentIncident(status, now) {
+export function recentIncident(status, now) {
   const newest = status.incidents?.[0];
-  return newest && (isInterrupted(status) || now - spanOf(newest).end < RECENT_MILLISECONDS) ? newest : undefined;
+  if (!newest || openIncident(status)) return undefined;
+  const hasEnded = condition(status, "Ready", "False")?.reason === "Ended";
+  return hasEnded || now - spanOf(newest).end < RECENT_MILLISECONDS ? newest : undefined;
 }

@@ -1,7 +1,6 @@
-// The demo's buttons.
+// The demo's introduction and buttons.
 
 import { isStale } from "../model/facts.js";
-import { lookUp } from "../model/text.js";
 import { h } from "./dom.js";
 import { icon } from "./icons.js";
 
@@ -11,14 +10,13 @@ import { icon } from "./icons.js";
  * @import { Controls } from "./page.js"
  */
 
-/** @type {Record<string, [label: string, icon: string]>} */
+/** @type {Record<string, [label: string, icon: string, meaning: string]>} */
 const BUTTONS = {
-  kill: ["Kill", "Killed"],
-  freeze: ["Freeze", "Frozen"],
-  cut: ["Cut off", "CutOff"],
-  hang: ["Hang", "Hung"],
-  crash: ["Crash", "warn"],
-  heal: ["Heal", "back"],
+  kill: ["Kill", "Killed", "Ends its process at once"],
+  freeze: ["Freeze", "Frozen", "Stops its process, which then answers nothing"],
+  cut: ["Cut off", "CutOff", "Drops all its packets"],
+  hang: ["Hang", "Hung", "Lets it answer, but do no work"],
+  heal: ["Heal all", "back", "Brings every broken member back"],
 };
 
 /** @param {Facts} facts @param {Member[]} members @param {Controls} controls */
@@ -31,20 +29,24 @@ export function demoBar(facts, members, controls) {
   return h(
     "section.demo",
     { "aria-label": "Faults" },
+    h(
+      "p.intro",
+      {},
+      "Six real members run one job on this machine and watch each other: break one, and see how fast Fusebox notifies the rest.",
+    ),
     h("label", { for: "target" }, "Try a fault on"),
     h(
       "select",
       { id: "target", value: target, onchange },
       members.map(({ name }) => h("option", { key: name, value: name }, name)),
     ),
-    actions.map((action) => {
-      const [label, shape] = lookUp(BUTTONS, action) ?? [action, "warn"];
+    Object.entries(BUTTONS).map(([action, [label, shape, title]]) => {
       // The attribute "disabled" would take the focus from the button that was just pressed.
-      const disabled = isStale(facts) || (Boolean(busy) && action !== "heal");
+      const disabled = isStale(facts) || Boolean(busy) || !actions.includes(action);
       const onclick = () => disabled || controls.inject(action, target);
       return h(
         "button.button",
-        { key: action, "data-action": action, "aria-disabled": disabled, onclick },
+        { key: action, title, "data-action": action, "aria-disabled": disabled, onclick },
         icon(shape),
         label,
       );

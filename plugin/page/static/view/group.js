@@ -1,12 +1,14 @@
 // One group: its sentence, members, incident and life.
 
+import { hasNotice } from "../model/facts.js";
+import { isService } from "../model/kinds.js";
 import { goodput, lostText } from "../model/life.js";
 import { bundlesOf } from "../model/lines.js";
 import { liveFindings, membersOf, stepOf } from "../model/members.js";
 import { seenByName } from "../model/observations.js";
-import { findingsOf, reportFindings } from "../model/summary.js";
+import { findingsOf, pastFinding } from "../model/summary.js";
 import { number, percent } from "../model/text.js";
-import { currentIncident, isInterrupted } from "../model/timeline.js";
+import { notificationOf, openIncident, recentIncident } from "../model/timeline.js";
 import { demoBar } from "./demo.js";
 import { h } from "./dom.js";
 import { hangCard, incidentCard } from "./incident.js";
@@ -16,6 +18,7 @@ import { card, output, row, summary, table } from "./parts.js";
 
 /**
  * @import { Facts } from "../model/facts.js"
+ * @import { Figure } from "./parts.js"
  * @import { Controls } from "./page.js"
  */
 
@@ -30,20 +33,29 @@ const MOST_MEMBERS_BESIDE_INCIDENT = 12;
 export function groupView(facts, { key, incident: wanted }, group, controls) {
   const { now, source } = facts;
   const status = group.status ?? {};
-  const pods = facts.notices.some(({ code }) => code === "PodsForbidden") ? undefined : facts.pods.get(key);
+  const pods = hasNotice(facts, "PodsForbidden") ? undefined : facts.pods.get(key);
 
   const incident = status.incidents?.find(({ id }) => id === wanted) ?? status.incidents?.[0];
   const isReport = source?.kind === "report";
-  const marked = isReport && !isInterrupted(status) ? incident : currentIncident(status, now);
-  const members = membersOf(status, pods, seenByName(key, facts.views.get(key) ?? []), marked);
-  const findings = isReport ? reportFindings(status, now, incident) : findingsOf(status, now, liveFindings(members));
+  const [open, recent] = [openIncident(status), recentIncident(status, now)];
+  const members = membersOf(status, pods, seenByName(key, facts.views.get(key) ?? []), open ?? recent);
+  const findings = findingsOf(status, liveFindings(members));
+  // Below new trouble, a past incident would seem to be its cause. A report names its own incident all the same.
+  const calm = !findings.some((finding) => finding.acute);
+  const past = isReport ? incident !== open && incident : calm && recent;
+  if (past) findings.push(pastFinding(past));
   const columns = [
     membersCard(facts, members, bundlesOf(status, members), controls),
     h("div.stack", {}, hangCard(facts, key, status), incidentCard(facts, key, incident, wanted)),
   ];
   return [
-    summary(facts, findings, figures({ ...status, step: stepOf(status, members) }, now)),
     demoBar(facts, members, controls),
+    summary(
+      facts,
+      findings,
+      figures({ ...status, step: stepOf(status, members) }, now),
+      open ? notified(open, "") : calm && past && notified(past, "In that incident, "),
+    ),
     h(
       "div.columns",
       { "data-wide": members.length > MOST_MEMBERS_BESIDE_INCIDENT },
@@ -55,15 +67,31 @@ export function groupView(facts, { key, incident: wanted }, group, controls) {
   ];
 }
 
-/** @param {Status} status @param {number} now @returns {[string, string | undefined][]} */
+/** @param {Incident} incident @param {string} lead */
+function notified(incident, lead) {
+  const notification = notificationOf(incident);
+  return (
+    notification &&
+    h(
+      "p.notified",
+      { id: "notified" },
+      `${lead}Fusebox notified ${notification.members} within `,
+      h("strong", {}, notification.time),
+      h("small.muted", {}, " of the failure's first sign"),
+    )
+  );
+}
+
+/** @param {Status} status @param {number} now @returns {Figure[]} */
 function figures(status, now) {
+  const losesTime = !isService(status) && (status.members ?? status.timeLost);
   return [
-    ["Fuse", status.fuse],
-    ["Epoch", status.epoch ? number(status.epoch) : undefined],
-    ["Members", status.members && `${status.members.healthy ?? 0}/${status.members.selected ?? 0}`],
-    ["Goodput", percent(goodput(status, now))],
-    ["Time lost", (status.members ?? status.timeLost) && lostText(status, now)],
-    ["Step", status.step === undefined ? undefined : number(status.step)],
+    ["Fuse", status.fuse, "burns at a failure, to notify all"],
+    ["Epoch", status.epoch ? number(status.epoch) : undefined, "rises with each new fuse"],
+    ["Members", status.members && `${status.members.healthy ?? 0}/${status.members.selected ?? 0}`, "are healthy"],
+    ["Goodput", losesTime && percent(goodput(status, now)), "of the time was not lost"],
+    ["Time lost", losesTime && lostText(status, now), "to failures and hangs"],
+    ["Step", status.step === undefined ? undefined : number(status.step), "that the program has reached"],
   ];
 }
 

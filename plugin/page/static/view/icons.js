@@ -23,6 +23,7 @@ const PATHS = {
   failed: CROSS,
   suspected: TRIANGLE,
   back: RETURN,
+  notified: "M2.5 12h11L12 9.5V6.5a4 4 0 0 0-8 0v3zM6.8 14.5h2.4",
   waits: "M5.5 3.5v9m5-9v9",
   starting: `${RING}M8 5v3l2 1.5`,
   leaving: "M2.5 8h11m-4-4l4 4-4 4",

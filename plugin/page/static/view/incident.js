@@ -1,11 +1,12 @@
 // An incident with its timeline and first error, and a hang that lasts.
 
-import { failureOf, hangOutlook } from "../model/failure.js";
+import { condition, hasNotice } from "../model/facts.js";
+import { hangOutlook } from "../model/failure.js";
 import { isHanging } from "../model/summary.js";
 import { duration, nameList, number, shorten, timestamp } from "../model/text.js";
-import { offsetOf, repeatedSteps, spanOf, waterfall } from "../model/timeline.js";
+import { openIncident, repeatedSteps, spanOf, waterfall } from "../model/timeline.js";
 import { h } from "./dom.js";
-import { card, output, row, table } from "./parts.js";
+import { badge, card, output, row, table } from "./parts.js";
 
 /** @import { Facts } from "../model/facts.js" */
 
@@ -16,49 +17,38 @@ import { card, output, row, table } from "./parts.js";
  * @param {string} wanted The id in the address.
  */
 export function incidentCard(facts, key, incident, wanted) {
-  const status = facts.groups.get(key)?.status;
-  const hangs = status && isHanging(status);
+  const status = facts.groups.get(key)?.status ?? {};
   if (!incident) {
     return (
-      !hangs &&
-      card(
-        {},
-        "No incident",
-        [],
-        h("p.muted", {}, "When a member fails and the fuse burns, the timeline and the first error appear here."),
-      )
+      !isHanging(status) &&
+      card({}, "No incident", [], h("p.muted", {}, "When a member fails, its story and its timeline appear here."))
     );
   }
-  const earlier = hangs || incident !== status?.incidents?.[0];
-  const nodes = [...new Set(incident.members?.flatMap(({ node }) => node || []))];
+  const lasts = incident === openIncident(status);
   const steps = repeatedSteps(incident);
-  // The record of a move names the node and the evidence.
-  const repaired = incident.result === "Done";
+  // The story names what blocks the first repair. After that one, only the condition names what blocks the next.
+  const blocked = lasts && incident.action !== "None" && status.suspects?.some((suspect) => suspect.blockedBy);
   return card(
     { id: "incident", "data-incident": incident.id },
-    `${earlier ? "Earlier incident" : "Incident"} ${incident.id}`,
-    [h("span.muted", {}, timestamp(Date.parse(incident.at))), saveButton(facts, key, incident.id)],
+    `Incident ${incident.id}`,
+    [
+      badge(lasts ? { tone: "bad", state: "Ongoing" } : { tone: "past", state: "Past" }),
+      h("span.muted", {}, timestamp(Date.parse(incident.at))),
+      saveButton(facts, key, incident.id),
+    ],
     wanted &&
       wanted !== incident.id &&
       h("p.muted", {}, `The status no longer has incident ${wanted}. This is the newest one.`),
-    h(
-      "p",
-      {},
-      h("strong", {}, failureOf(incident).sentence),
-      nodes.length > 0 && h("span.muted", {}, ` On ${nameList(nodes)}.`),
-    ),
+    h("p.story", {}, incident.message ?? incident.cause),
+    blocked && h("p.story", {}, condition(status, "RemediationAllowed", "False")?.message),
     incident.timeline?.length
       ? timeline(incident)
       : h("p.note", {}, "The operator recorded no timeline for this incident."),
     steps && h("p.note", {}, steps),
     incident.firstError && firstError(facts.texts.get(key), incident.firstError),
-    (incident.message || incident.cause) &&
-      h(
-        "details.record",
-        { open: incident.timeline && !repaired ? undefined : "" },
-        h("summary", {}, "The record in the status"),
-        output([incident.cause || [], incident.message || []].flat()),
-      ),
+    incident.message &&
+      incident.cause &&
+      h("details.record", {}, h("summary", {}, "The recorded cause"), output(incident.cause)),
   );
 }
 
@@ -74,7 +64,7 @@ function timeline(incident) {
           "li",
           { key: event, "data-event": event },
           h("span.clip", {}, label),
-          h("span.offset", {}, `${number(milliseconds)} ms`),
+          h("span.offset", {}, `${number(milliseconds).replace("-", "−")} ms`),
           h("span.track", { "--from": from, "--to": to }, h(`span.${phase}`)),
         ),
       ),
@@ -82,15 +72,9 @@ function timeline(incident) {
     h(
       "ul.legend",
       {},
-      failure > start && h("li", {}, h("span.swatch.unfinished"), "Unfinished step"),
-      burn > failure && h("li", {}, h("span.swatch.detection"), `Detection: ${duration(burn - failure)}`),
-      end > burn &&
-        h(
-          "li",
-          {},
-          h("span.swatch.restart"),
-          offsetOf(incident, "Intact") === undefined ? "After the burn" : `Restart: ${duration(end - burn)}`,
-        ),
+      failure > start && h("li", {}, h("span.swatch.unfinished"), "Unfinished work"),
+      burn > failure && h("li", {}, h("span.swatch.detection"), `Until all were notified: ${duration(burn - failure)}`),
+      end > burn && h("li", {}, h("span.swatch.restart"), "Recovery"),
     ),
   ];
 }
@@ -126,7 +110,9 @@ function firstError(texts, { pod, exitCode, step, errorLines }) {
 function saveButton(facts, group, incident) {
   const href = `report?${new URLSearchParams({ group, incident })}`;
   return (
-    facts.source?.report && h("a.button", { id: incident ? "save" : "save-hang", href, download: "" }, "Save as HTML")
+    facts.source?.report &&
+    !hasNotice(facts, "Disconnected") &&
+    h("a.button", { id: incident ? "save" : "save-hang", href, download: "" }, "Save as HTML")
   );
 }
 
@@ -153,7 +139,7 @@ export function hangCard(facts, key, { hang, fuse }) {
     h(
       "p",
       {},
-      h("strong", {}, names ? `The job waits for ${names}.` : "A deadlock, or a stuck GPU or link, looks like this."),
+      h("strong", {}, names ? `The others wait for ${names}.` : "A deadlock, or a stuck GPU or link, looks like this."),
     ),
     ranks.length > 0 && table(["Rank", "Member", "Process", "Where it is"], ranks),
     errors && [h("h3", {}, "Last lines of its standard error"), errors],

@@ -1,8 +1,9 @@
-// The job's life as one bar, with its incidents below it.
+// The group's incidents. Unless it is a service, they stand below one bar of its whole life.
 
 import { addressOf } from "../model/address.js";
 import { failureOf } from "../model/failure.js";
-import { hungMilliseconds, isLowerLimit, lifeOf, wholeSeconds } from "../model/life.js";
+import { isService, nounOf } from "../model/kinds.js";
+import { gapsOf, hungMilliseconds, isLowerLimit, lifeOf, wholeSeconds } from "../model/life.js";
 import { duration, nameList, timestamp } from "../model/text.js";
 import { h } from "./dom.js";
 import { icon } from "./icons.js";
@@ -16,9 +17,9 @@ import { card, when } from "./parts.js";
 
 const LABELS = {
   work: "Work",
-  unfinished: "Unfinished step",
+  unfinished: "Unfinished work",
   detection: "Detection",
-  restart: "Restart",
+  restart: "Recovery",
   hang: "Hang",
   unknown: "Not recorded",
 };
@@ -28,14 +29,6 @@ const NARROW_SHARE = 0.01;
 
 /** @param {Facts} facts @param {string} key @param {Status} status @param {Incident | undefined} selected */
 export function lifeCard(facts, key, status, selected) {
-  const segments = lifeOf(status, facts.now);
-  const start = segments[0]?.start;
-  if (start === undefined) return undefined;
-  const whole = Math.max(1, facts.now - start);
-  const hung = hungMilliseconds(status, facts.now);
-  const gaps = segments.filter((segment) => segment.kind === "gap");
-  const kinds = segments.flatMap(({ kind }) => (kind === "gap" ? ["detection", "restart"] : kind));
-  if (gaps.some((gap) => gap.failure > gap.start)) kinds.push("unfinished");
   /**
    * The address of the newest incident has no id, so that the page follows the next one.
    * @param {Gap} gap
@@ -48,9 +41,20 @@ export function lifeCard(facts, key, status, selected) {
       "aria-current": incident === selected,
     };
   };
+  const captions = gapsOf(status, facts.now).map((gap) => gapCaption(gap, link(gap), facts, isService(status)));
+  const incidents = captions.length > 0 && h("div.incidents", {}, captions);
+  if (isService(status)) return incidents && card({ id: "life" }, "Incidents", [], incidents);
+  const segments = lifeOf(status, facts.now);
+  const start = segments[0]?.start;
+  if (start === undefined) return undefined;
+  const whole = Math.max(1, facts.now - start);
+  const hung = hungMilliseconds(status, facts.now);
+  const gaps = segments.filter((segment) => segment.kind === "gap");
+  const kinds = segments.flatMap(({ kind }) => (kind === "gap" ? ["detection", "restart"] : kind));
+  if (gaps.some((gap) => gap.failure > gap.start)) kinds.push("unfinished");
   return card(
     { id: "life" },
-    "The job's life",
+    `The ${nounOf(status)}'s life`,
     [
       h("span.muted", {}, `${duration(whole)}, from ${timestamp(start)}`),
       h(
@@ -72,15 +76,10 @@ export function lifeCard(facts, key, status, selected) {
           : h(`span.${segment.kind}`, { "--length": length, title: `${LABELS[segment.kind]}: ${duration(length)}` });
       }),
     ),
-    gaps.length > 0 &&
-      h(
-        "div.incidents",
-        {},
-        gaps.map((gap) => gapCaption(gap, link(gap), facts)),
-      ),
+    incidents,
     hung > 0 && h("p.note", {}, `Hangs without a burn account for ${wholeSeconds(hung)} of the time lost.`),
     isLowerLimit(status) &&
-      h("p.note", {}, "The time lost is a lower limit, because Fusebox did not always see the job's progress."),
+      h("p.note", {}, "The time lost is a lower limit, because Fusebox did not always see the progress."),
   );
 }
 
@@ -96,8 +95,8 @@ function gapBar({ incident, start, failure, burn, end }, attributes) {
   );
 }
 
-/** @param {Gap} gap @param {Attributes} attributes @param {Facts} facts */
-function gapCaption({ incident, start, end }, attributes, facts) {
+/** @param {Gap} gap @param {Attributes} attributes @param {Facts} facts @param {boolean} ofService */
+function gapCaption({ incident, start, end }, attributes, facts, ofService) {
   const { how, label, names, planned } = failureOf(incident);
   return h(
     "a",
@@ -106,8 +105,13 @@ function gapCaption({ incident, start, end }, attributes, facts) {
       "span.state",
       {},
       icon(how, planned ? "leaving" : "warn"),
-      h("span.clip", {}, h("strong", {}, label), " ", nameList(names)),
+      h("span", {}, h("strong", {}, label), " ", nameList(names)),
     ),
-    h("small.muted", {}, when(Date.parse(incident.at), facts), end > start && ` · ${duration(end - start)} lost`),
+    h(
+      "small.muted",
+      {},
+      when(Date.parse(incident.at), facts),
+      end > start && !ofService && ` · ${duration(end - start)} lost`,
+    ),
   );
 }

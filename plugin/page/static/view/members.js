@@ -1,7 +1,7 @@
 // Nodes as boxes and members as tiles, or as the cells of a heat map.
 
 import { byNode, notable } from "../model/members.js";
-import { count, number, shorten } from "../model/text.js";
+import { count, number, shortener } from "../model/text.js";
 import { h } from "./dom.js";
 import { icon } from "./icons.js";
 import { moveFocus } from "./keyboard.js";
@@ -15,9 +15,11 @@ import { card } from "./parts.js";
  * @import { Member } from "../model/members.js"
  * @import { Attributes } from "./dom.js"
  * @import { Controls } from "./page.js"
+ * @typedef {Record<"pod" | "node", (name: string) => string>} Short
  */
 
 const NAME_LETTERS = 16;
+const NODE_LETTERS = 24;
 const ROWS_PER_BOX = 3;
 const MOST_TILES = 32;
 const MOST_NOTABLE_TILES = 7;
@@ -27,7 +29,16 @@ const FEWEST_CELLS_PER_BOX = 4;
 export function membersCard(facts, members, bundles, controls) {
   const heat = members.length > MOST_TILES;
   const selected = members.find(({ name }) => name === controls.member);
-  const nodes = new Set(members.flatMap(({ node }) => node || [])).size;
+  const nodeNames = [...new Set(members.flatMap(({ node }) => node || []))];
+  const nodes = nodeNames.length;
+  /** @type {Short} */
+  const short = {
+    pod: shortener(
+      members.map(({ name }) => name),
+      NAME_LETTERS,
+    ),
+    node: shortener(nodeNames, heat ? NAME_LETTERS : NODE_LETTERS),
+  };
   const unplaced = facts.source?.kind === "demo" ? "this machine" : "no known node";
   return card(
     { id: "members" },
@@ -40,7 +51,7 @@ export function membersCard(facts, members, bundles, controls) {
         notable(members)
           .slice(0, MOST_NOTABLE_TILES)
           .map((member) =>
-            tile({ ...member, note: member.note ?? shorten(member.node, NAME_LETTERS) }, selectable(member, controls)),
+            tile({ ...member, note: member.note ?? short.node(member.node) }, selectable(member, controls), short),
           ),
       ),
     members.length === 0 && h("p.note", {}, "There are no members to show."),
@@ -53,7 +64,7 @@ export function membersCard(facts, members, bundles, controls) {
         "--columns": Math.ceil(members.length / (nodes || 1) / ROWS_PER_BOX),
         onkeydown: moveFocus,
       },
-      boxes(members, heat, unplaced, controls),
+      boxes(members, heat, unplaced, controls, short),
       !heat && linesLayer(bundles),
     ),
     h(
@@ -61,25 +72,30 @@ export function membersCard(facts, members, bundles, controls) {
       {},
       lineKeys(bundles, !heat),
       heat && cellKeys(members),
-      members.some(({ live }) => live) && h("li", {}, h("span.scale"), "Suspicion (phi), from calm to its threshold"),
+      members.some(({ live }) => live) &&
+        h("li", {}, h("span.scale"), "Phi: how strongly the others suspect that a member has failed"),
     ),
     selected && memberDetails(selected),
   );
 }
 
-/** @param {Member[]} members @param {boolean} heat @param {string} unplaced @param {Controls} controls */
-function boxes(members, heat, unplaced, controls) {
+/** @param {Member[]} members @param {boolean} heat @param {string} unplaced @param {Controls} controls @param {Short} short */
+function boxes(members, heat, unplaced, controls, short) {
   const nodes = byNode(members);
   // The board is one stop for the tab key, however many members it has.
   const stop = members.find(({ name }) => name === controls.member) ?? nodes[0]?.[1][0];
   /** @param {Member} member */
   const draw = (member) =>
-    (heat ? cell : tile)(member, {
-      ...selectable(member, controls),
-      "data-member": member.name,
-      "data-phi": member.live?.phi,
-      tabindex: member === stop ? 0 : -1,
-    });
+    (heat ? cell : tile)(
+      member,
+      {
+        ...selectable(member, controls),
+        "data-member": member.name,
+        "data-phi": member.live?.phi,
+        tabindex: member === stop ? 0 : -1,
+      },
+      short,
+    );
   if (heat && members.length < FEWEST_CELLS_PER_BOX * nodes.length) {
     return [
       h(
@@ -99,7 +115,7 @@ function boxes(members, heat, unplaced, controls) {
         role: "group",
         "aria-label": node || unplaced,
       },
-      h("span.node-name.clip", { title: node }, shorten(node || unplaced, heat ? NAME_LETTERS : 24)),
+      h("span.node-name", { title: node }, short.node(node || unplaced)),
       h("div.tiles", {}, onNode.map(draw)),
     ),
   );
@@ -118,14 +134,14 @@ function selectable({ name, node, state, label, note, live }, controls) {
   };
 }
 
-/** @param {Member} member @param {Attributes} attributes */
-function tile({ name, state, label, how, note, live }, attributes) {
+/** @param {Member} member @param {Attributes} attributes @param {Short} short */
+function tile({ name, state, label, how, note, live }, attributes, short) {
   // A verdict by refused connections leaves phi low, which would only puzzle on a failed tile.
   const phi = state === "failed" ? undefined : live?.phi;
   return h(
     "button.tile",
     attributes,
-    h("strong.clip", {}, shorten(name, NAME_LETTERS)),
+    h("strong", {}, short.pod(name)),
     h("span.state", {}, icon(how, how ? "failed" : state), h("span.clip", {}, label)),
     note
       ? h("small.state", {}, state === "back" && icon("back"), note)

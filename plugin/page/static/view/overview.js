@@ -1,6 +1,7 @@
 // The list of groups, the nodes with a record, and the jobs and nodes that lost the most time.
 
 import { addressOf } from "../model/address.js";
+import { isService } from "../model/kinds.js";
 import { goodput, lostText } from "../model/life.js";
 import { lossesByJob, lossesByNode, matching, overallFinding, rowsOf } from "../model/overview.js";
 import { duration, number, percent, shorten } from "../model/text.js";
@@ -86,7 +87,7 @@ function groupList(rows, now, controls) {
 }
 
 /** @param {Row} row @param {number} now */
-function groupRow({ key, group, status, finding }, now) {
+function groupRow({ key, group, status, finding, past }, now) {
   const { healthy = 0, selected = 0 } = status.members ?? {};
   const paused = Boolean(group.spec?.remediation?.pauseRequests?.length);
   return h(
@@ -97,11 +98,12 @@ function groupRow({ key, group, status, finding }, now) {
       "td",
       {},
       h("a", { href: addressOf(key), title: key }, shorten(key, 100)),
-      h("p.muted", {}, finding.sentence, paused && " Repairs are paused."),
+      h("p.muted", {}, shorten(finding.sentence, 256), paused && " Repairs are paused."),
+      past && h("p.muted", {}, `${past.state}: ${shorten(past.sentence, 256)}`),
     ),
     h("td", {}, selected ? `${healthy}/${selected}` : "–"),
-    h("td", {}, percent(goodput(status, now))),
-    h("td", {}, lostText(status, now)),
+    h("td", {}, isService(status) ? "–" : percent(goodput(status, now))),
+    h("td", {}, isService(status) ? "–" : lostText(status, now)),
   );
 }
 
@@ -115,7 +117,7 @@ function ranking(losses, areGroups) {
       h(
         "li",
         { key: name },
-        areGroups ? h("a.clip", { href: addressOf(name), title: name }, name) : h("span.clip", { title: name }, name),
+        areGroups ? h("a", { href: addressOf(name), title: name }, name) : h("span", { title: name }, name),
         h("strong", {}, time),
         h("span.amount", { "--share": milliseconds / most }),
         h("small.muted", {}, note),

@@ -1,6 +1,6 @@
 // The frame of the page, and the choice of its view.
 
-import { isStale } from "../model/facts.js";
+import { isOutdated, isStale } from "../model/facts.js";
 import { noticesOf } from "../model/notices.js";
 import { printable, timestamp } from "../model/text.js";
 import { h } from "./dom.js";
@@ -40,7 +40,7 @@ export function pageView(facts, address, controls) {
       h(
         "main",
         { key, "data-stale": isStale(facts) },
-        h("div.notices", { role: "status" }, notices.slice(body ? 0 : 1).map(banner)),
+        h("div.notices", { role: "status", "data-pinned": isOutdated(facts) }, notices.slice(body ? 0 : 1).map(banner)),
         body || emptyView(notices[0]),
         // A record outlives its groups.
         !body && !key && nodesView(facts, controls),
@@ -73,7 +73,7 @@ function topBar(facts, key) {
 /** @param {Facts} facts */
 function freshness(facts) {
   if (facts.source?.kind === "report") return h("span", {}, `Report of ${timestamp(facts.now)}`);
-  return isStale(facts) ? h("span", {}, "Not live") : h("span.live", {}, "Live");
+  return isOutdated(facts) ? h("span", {}, "Not live") : h("span.live", {}, "Live");
 }
 
 /** @param {Explained} notice */

@@ -1,7 +1,7 @@
 // The parts that several views use.
 
 import { ago, shorten, timestamp } from "../model/text.js";
-import { isStale } from "../model/facts.js";
+import { isOutdated, isStale } from "../model/facts.js";
 import { h } from "./dom.js";
 import { icon } from "./icons.js";
 
@@ -9,8 +9,10 @@ import { icon } from "./icons.js";
  * @import { Facts } from "../model/facts.js"
  * @import { Finding } from "../model/summary.js"
  * @import { Attributes, Content } from "./dom.js"
+ * @typedef {[name: string, value: string | false | undefined, meaning?: string]} Figure
  */
 
+const LONGEST_HEADLINE = 256;
 const LONGEST_DETAIL = 600;
 const LONGEST_REMEDY = 240;
 
@@ -40,11 +42,12 @@ export function when(time, facts) {
 /**
  * @param {Facts} facts
  * @param {[Finding, ...Finding[]]} findings
- * @param {[name: string, value: string | undefined][]} figures
+ * @param {Figure[]} figures
+ * @param {Content} [aside]
  */
-export function summary(facts, [first, ...others], figures) {
-  const tone = isStale(facts) ? "idle" : first.tone;
-  const state = isStale(facts) ? `Last known state: ${first.state}` : first.state;
+export function summary(facts, [first, ...others], figures, aside) {
+  const tone = isOutdated(facts) ? "idle" : first.tone;
+  const state = isOutdated(facts) ? `Last known state: ${first.state}` : first.state;
   return h(
     "div.summary",
     { id: "summary", "data-tone": tone },
@@ -55,12 +58,12 @@ export function summary(facts, [first, ...others], figures) {
       h(
         "div.title",
         {},
-        headline(first.sentence, first.how),
+        headline(shorten(first.sentence, LONGEST_HEADLINE), first.how),
         first.at !== undefined && h("span.muted", {}, when(first.at, facts)),
       ),
       first.detail && h("p.detail", {}, shorten(first.detail, LONGEST_DETAIL)),
       remedy(first),
-      (first.outcome || isStale(facts)) &&
+      (first.outcome || isOutdated(facts)) &&
         h("p.outcome", {}, badge({ tone, state }), " ", shorten(first.outcome ?? "", LONGEST_DETAIL)),
       others.map((other) =>
         h(
@@ -68,21 +71,27 @@ export function summary(facts, [first, ...others], figures) {
           { key: other.reason ?? other.state },
           badge(other),
           " ",
-          other.sentence,
+          shorten(other.sentence, LONGEST_HEADLINE),
           " ",
           h(
             "span.muted",
             {},
-            other.at === undefined ? shorten(other.detail ?? "", LONGEST_DETAIL) : when(other.at, facts),
+            other.tone === "past"
+              ? when(other.at ?? NaN, facts)
+              : shorten(other.outcome ?? other.detail ?? "", LONGEST_DETAIL),
           ),
           remedy(other),
         ),
       ),
     ),
+    aside,
     h(
       "dl.figures",
       {},
-      figures.map(([name, value]) => value && h("div", {}, h("dt", {}, name), h("dd", {}, value))),
+      figures.map(
+        ([name, value, meaning]) =>
+          value && h("div", {}, h("dt", {}, name), h("dd", {}, value), meaning && h("dd.meaning", {}, meaning)),
+      ),
     ),
   );
 }

@@ -4,6 +4,7 @@ import contextlib
 import json
 import math
 import time
+from datetime import datetime
 from urllib.parse import urlsplit
 
 import pytest
@@ -75,7 +76,7 @@ class TestDashboard:
 
         victim = next(job.victims)
         job.crash(victim, f"ValueError: {MARKUP} madeUpPassword")
-        expect(page.locator("#headline")).to_contain_text(f"{victim} crashed")
+        expect(page.locator("#summary")).to_contain_text(f"{victim} crashed")
         expect(page.locator("#first-error")).to_contain_text(MARKUP)
         expect(page.locator("[data-event=Intact]")).to_be_visible()
         expect(page.locator("#life [data-gap]").first).to_be_visible()
@@ -97,11 +98,13 @@ class TestDashboard:
         job.until_true("ApplicationProgressing")
         expect(page.locator("[data-phi]")).to_have_count(SIZE)
         victim, began = next(job.victims), time.time()
-        page.evaluate(STOPWATCH, ["#headline[data-how]", victim])
+        page.evaluate(STOPWATCH, ["#summary", victim])
         with job.broken(fault, victim):
             named_at = job.until_named(victim, after=began)
             seconds = seen_at(page) - named_at
-            expect(page.locator("#headline")).to_contain_text(f"{victim} {WORDS[fault]}")
+            # A killed pod may be back before the page is read, and is then a past incident.
+            place = "#summary" if fault == "kill" else "#headline"
+            expect(page.locator(place)).to_contain_text(f"{victim} {WORDS[fault]}")
             screenshot(fault)
         report(f"{fault}: the page named {victim} {seconds:.2f} s after the status")
         assert seconds < bound
@@ -125,3 +128,56 @@ class TestDashboard:
             expect(page.locator("#pauses")).to_contain_text("written during the silence")
             expect(page.locator("[data-phi]")).to_have_count(SIZE)
             expect(notice(page)).to_have_count(0)
+
+
+@pytest.mark.long
+class TestLastingTrouble:
+    def test_all_views_show_a_member_that_is_down_also_after_six_minutes(
+        self, cluster, job, dashboard, kubectl_fusebox, page, screenshot, tmp_path
+    ):
+        job.cleanup.enter_context(Job(cluster, "other")).apply([failure_group("calm")])
+        job.until_true("Ready")
+        page.goto(dashboard())
+        victim = next(job.victims)
+        headline, row = f"{victim} froze.", page.locator("[data-group]").first
+        with job.broken("freeze", victim):
+            expect(row).to_contain_text(headline)
+            expect(row).to_have_attribute("data-group", job.key)
+            expect(row.locator(".badge")).to_have_attribute("data-tone", "bad")
+            screenshot("overview")
+            assert job.kubectl("get", "fgrp").split()[-3:] == ["Error", *headline.split()]
+            assert job.plugin("why", "trainer").startswith(f"{job.key} now: Error: {headline}\n")
+
+            failed_at = datetime.fromisoformat(job.incidents()[0]["at"]).timestamp()
+            until("six minutes of failure", lambda: time.time() > failed_at + 360, 400, poll_seconds=1)
+            cluster.output(str(kubectl_fusebox), "report", job.key, f"--file={tmp_path / 'report.html'}")
+        open_offline(page, tmp_path / "report.html")
+        expect(page.locator("#summary[data-tone=bad]")).to_contain_text(headline)
+        expect(page.locator("#incident .badge")).to_have_text("Ongoing")
+        expect(page.locator("body")).not_to_contain_text("Past")
+        screenshot("report-after-six-minutes")
+
+    def test_live_phi_returns_after_an_outage_of_the_api_server(self, cluster, job, dashboard, page):
+        job.until_true("Ready")
+        page.goto(dashboard(job.key))
+        expect(page.locator("[data-phi]")).to_have_count(SIZE)
+        cluster.control("api", "stop")
+        try:
+            expect(notice(page, "ClusterUnreachable")).to_be_visible()
+            expect(page.locator("[data-phi]")).to_have_count(0)
+        finally:
+            cluster.control("api", "start")
+        expect(page.locator("[data-phi]")).to_have_count(SIZE, timeout=180_000)
+        expect(notice(page)).to_have_count(0)
+        phis = "[...document.querySelectorAll('[data-phi]')].map(tile => tile.dataset.phi).join()"
+        before = page.evaluate(phis)
+        until("phi to change", lambda: page.evaluate(phis) != before)
+
+    def test_page_and_status_say_so_while_the_operator_is_stopped(self, cluster, job, dashboard, page):
+        job.until_true("Ready")
+        page.goto(dashboard(job.key))
+        with cluster.operator_stopped():
+            expect(notice(page, "NoOperator")).to_be_visible()
+            expect(page.locator("#summary")).to_contain_text("Last known state")
+            assert "may be out of date" in cluster.run("kubectl", "fusebox", "status").stderr
+        expect(notice(page)).to_have_count(0)
