@@ -1,4 +1,4 @@
-"""Kills one member of the web demo, later hangs another, and saves the page as a picture."""
+"""Kills one member of the web demo, and saves the page as a picture."""
 
 import argparse
 from pathlib import Path
@@ -26,11 +26,11 @@ def main() -> None:
     with chromium() as browser, web_demo.running() as demo:
         page = browser.new_page(viewport={"width": 1280, "height": 600}, color_scheme="light")
         page.goto(demo.url)
-        for action, member in (("kill", "trainer-4"), ("hang", "trainer-3")):
-            work(demo, steps=60)
-            web_demo.press(page, action, member)
-            expect(page.locator("#headline")).to_contain_text(member)
-        expect(page.locator("[data-state=waits]")).to_have_count(5)
+        work(demo, steps=60)
+        web_demo.press(page, "kill", "trainer-3")
+        expect(page.locator("[data-state=notified]")).to_have_count(5)
+        expect(page.locator("#notified")).to_contain_text("5 other members")
+        page.mouse.move(0, 0)
         page.screenshot(path=file, full_page=True)
     print(f"{file}: {file.stat().st_size // 1024} KiB")
 

@@ -25,6 +25,10 @@ WATCH_HEADLINE = """words => {
     }).observe(document.body, {subtree: true, childList: true, characterData: true}));
 }"""
 
+LARGEST_TEXT = """[...document.querySelectorAll('main *')].filter(each => each.firstChild instanceof Text)
+    .sort((a, b) => parseFloat(getComputedStyle(b).fontSize) - parseFloat(getComputedStyle(a).fontSize))
+    [0].textContent"""
+
 
 @pytest.fixture(scope="module")
 def demo():
@@ -69,10 +73,36 @@ def test_page_names_member_and_fault_and_the_group_recovers(demo, page, action, 
     page.mouse.move(0, 0)
     page.screenshot(path=root / f"target/screenshots/demo-{action}.png", full_page=True)
 
+    if action != "hang":
+        web_demo.press(page, "heal")
     demo.await_ready()
     expect(page.locator("[data-member]:is([data-state=healthy], [data-state=back])[data-phi]")).to_have_count(6)
     member, words = FAULTS[action]
-    expect(page.locator("#headline")).to_contain_text(f"{member} {words.replace('hangs', 'hung')}")
+    expect(page.locator("#headline")).to_have_text("All 6 members are healthy.")
+    expect(page.locator("#summary")).to_contain_text(f"Past incident {member}")
+    expect(page.locator("#incident")).to_contain_text(words.replace("hangs", "hung"))
+
+
+def test_survivors_show_the_notification_and_a_second_member_can_fail_before_both_are_healed(demo, page):
+    demo.await_ready()
+    page.goto(demo.url)
+    expect(page.locator(".intro")).to_contain_text("notifies")
+    expect(page.locator(".figures .meaning")).to_have_count(6)
+
+    web_demo.press(page, "freeze", "trainer-2")
+    expect(page.locator("[data-state=notified]")).to_have_count(5)
+    expect(page.locator("#notified")).to_contain_text("Fusebox notified 5 other members within")
+    assert page.evaluate(LARGEST_TEXT) == page.locator("#notified strong").inner_text()
+    expect(page.locator("#incident")).to_contain_text(f"notified within {page.evaluate(LARGEST_TEXT)}.")
+
+    web_demo.press(page, "kill", "trainer-5")
+    expect(page.locator("#headline")).to_have_text(re.compile("trainer-2 froze, and trainer-5 "))
+    expect(page.locator("[data-state=failed]")).to_have_count(2)
+    assert demo.request("POST", "fault?action=hang&member=trainer-0").status_code == 409
+
+    web_demo.press(page, "heal")
+    expect(page.locator("#headline")).to_have_text("All 6 members are healthy.")
+    expect(page.locator("#incident")).to_contain_text("The group was whole again after")
 
 
 @pytest.mark.measurement
@@ -80,6 +110,7 @@ def test_page_names_member_and_fault_and_the_group_recovers(demo, page, action, 
 @pytest.mark.parametrize("repetition", range(3))
 def test_page_names_the_member_within_a_second_after_the_status(demo, page, action, repetition):
     seconds = seconds_from_status_to_page(demo, page, action)
+    demo.request("POST", "fault?action=heal")
     print(f"{action}, run {repetition + 1}: {seconds:.3f} s")
     assert seconds < 1
 

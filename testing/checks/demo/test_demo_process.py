@@ -8,6 +8,7 @@ import socket
 import subprocess
 from pathlib import Path
 
+import httpx
 import pytest
 import web_demo
 from embedded import pidfd
@@ -46,7 +47,6 @@ def demo(tmp_path):
 def test_ctrl_c_leaves_no_process_and_no_file_while_a_member_is_frozen(demo, tmp_path):
     demo.await_ready()
     assert demo.request("POST", "fault?action=freeze&member=trainer-0").status_code == 204
-    assert demo.request("POST", "fault?action=kill&member=trainer-1").status_code == 409
     next(message for message in demo.messages() if "T" in processes_of(demo).values())
     assert list(tmp_path.glob("fusebox-demo-*"))
 
@@ -55,6 +55,19 @@ def test_ctrl_c_leaves_no_process_and_no_file_while_a_member_is_frozen(demo, tmp
     assert demo.process.wait(web_demo.DEADLINE_SECONDS) == 128 + signal.SIGINT
     assert all(map(ends, processes_of(demo)))
     assert not list(tmp_path.glob("fusebox-demo-*"))
+
+
+@pytest.mark.long
+def test_stream_ends_without_an_incident_when_the_demo_is_stopped(demo):
+    demo.await_ready()
+    messages = demo.messages()
+    statuses = [next(messages)["groups"][web_demo.GROUP]["status"]]
+
+    demo.process.terminate()
+
+    with contextlib.suppress(httpx.TransportError):
+        statuses.extend(message["groups"][web_demo.GROUP]["status"] for message in messages)
+    assert [status["incidents"] for status in statuses if status["incidents"]] == []
 
 
 def test_agents_end_when_the_demo_is_killed(demo):

@@ -37,7 +37,9 @@ class Demo:
                 yield json.loads(line.removeprefix("data: "))
 
     def await_ready(self) -> None:
-        next(message for message in self.messages() if "busy" not in message["source"])
+        """Waits until no member is broken, and the job works."""
+        sources = (message["source"] for message in self.messages())
+        next(source for source in sources if "busy" not in source and "heal" not in source["actions"])
 
 
 @contextlib.contextmanager
@@ -60,7 +62,7 @@ def running(**variables: str) -> Iterator[Demo]:
                 os.killpg(demo.pid, signal.SIGKILL)
 
 
-def press(page: Page, action: str, member: str) -> None:
+def press(page: Page, action: str, member: str = "trainer-0") -> None:
     button = page.locator(f"button[data-action={action}]")
     expect(button).to_be_enabled(timeout=DEADLINE_SECONDS * 1000)
     page.locator("select#target").select_option(member)

@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
         name = "./fusebox demo",
         sortOptions = false,
         description =
-                "Serves the dashboard for six agents on this machine, with buttons that kill, freeze, cut off and hang a member. Ctrl-C ends it.")
+                "Serves the dashboard for six agents on this machine, with buttons that kill, freeze, cut off, hang and heal members. Ctrl-C ends it.")
 public final class WebDemo {
     @Option(names = "--web", required = true, description = "show the demo in a browser")
     boolean web;
@@ -55,13 +55,19 @@ public final class WebDemo {
     }
 
     private void run() throws IOException, InterruptedException {
-        LocalGroup group = new LocalGroup(root.resolve("agent/target/fusebox-agent/bin/fusebox-agent"));
-        Runtime.getRuntime().addShutdownHook(new Thread(group::close));
-        FaultRunner faults = new FaultRunner(group);
-        PageServer server = new PageServer(port, root.resolve("plugin/page/static"), group, faults);
-        System.err.println("Six agents are starting. Open this address, and break one of them. Ctrl-C ends the demo.");
-        System.out.println(server.url());
-        faults.run();
+        try (LocalGroup group = new LocalGroup(root.resolve("agent/target/fusebox-agent/bin/fusebox-agent"))) {
+            FaultRunner faults = new FaultRunner(group);
+            PageServer server = new PageServer(port, root.resolve("plugin/page/static"), group, faults);
+            // The server stops first, because a page would otherwise show the agents' end as a failure.
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+                server.stop();
+                group.close();
+            }));
+            System.err.println(
+                    "Six agents are starting. Open this address, and break one of them. Ctrl-C ends the demo.");
+            System.out.println(server.url());
+            faults.run();
+        }
     }
 
     private static void exit(int code, String reason) {

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentSkipListMap;
 
@@ -56,7 +57,7 @@ public final class LocalGroup implements AutoCloseable {
     }
 
     /** Returns the epoch, if its fuse is intact. */
-    OptionalLong intactEpoch() {
+    private OptionalLong intactEpoch() {
         JsonNode status = failureGroup().path("status");
         return status.path("fuse").asText().equals("Intact")
                 ? OptionalLong.of(status.path("epoch").asLong())
@@ -74,13 +75,13 @@ public final class LocalGroup implements AutoCloseable {
                 == Manifests.MEMBERS;
     }
 
-    /** Starts a pod for each rank whose agent does not run. */
-    synchronized void startMissingPods() throws IOException {
+    /** Starts a pod for each rank whose agent does not run, unless that rank is to stay broken. */
+    synchronized void startMissingPods(Set<Integer> brokenRanks) throws IOException {
         for (int rank = 0; rank < Manifests.MEMBERS && !closed; rank++) {
             LocalPod old = pods.get(rank);
             if (old == null) {
                 start(rank);
-            } else if (!old.agent().isAlive()) {
+            } else if (!old.agent().isAlive() && !brokenRanks.contains(rank)) {
                 delete(old);
                 start(rank);
             }
@@ -106,6 +107,9 @@ public final class LocalGroup implements AutoCloseable {
     /** Kills the agents, and deletes their files. */
     @Override
     public synchronized void close() {
+        if (closed) {
+            return;
+        }
         closed = true;
         pods.values().forEach(pod -> pod.agent().kill());
         try {

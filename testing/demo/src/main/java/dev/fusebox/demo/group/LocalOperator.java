@@ -63,8 +63,9 @@ final class LocalOperator {
         reconcile();
     }
 
-    /** Returns the FailureGroup with its latest status. */
+    /** Returns the FailureGroup with its latest status. There is no API server to spare, so details do not wait 5 s. */
     JsonNode group() {
+        reconcile();
         return stored;
     }
 

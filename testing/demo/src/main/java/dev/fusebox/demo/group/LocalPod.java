@@ -49,7 +49,7 @@ final class LocalPod {
 
     void inject(Fault fault) throws IOException {
         // Each fault keeps the worker from the next all-reduce.
-        worker.stuck(true);
+        worker.stick();
         switch (fault) {
             case KILL -> {
                 // The relays stand for the agent's own ports, so they must not accept connections after its end.
@@ -66,7 +66,7 @@ final class LocalPod {
     void heal() throws IOException {
         agent.signal("CONT");
         network.heal(identity.uid());
-        worker.stuck(false);
+        worker.unstick();
     }
 
     private void repeat(Task task) {

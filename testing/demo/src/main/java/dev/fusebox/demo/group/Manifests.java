@@ -32,7 +32,7 @@ final class Manifests {
         return SERIALIZATION.unmarshal(yaml, FailureGroup.class);
     }
 
-    /** The pod stays ready whatever happens to it, so that only the agents can reveal a fault. */
+    /** A pod of a job. It stays ready whatever happens to it, so that only the agents can reveal a fault. */
     static Pod pod(PodIdentity pod) {
         String yaml = """
                 apiVersion: v1
@@ -40,9 +40,14 @@ final class Manifests {
                 metadata: {namespace: %s, name: %s, uid: %s, labels: {app: %s}}
                 spec:
                   nodeName: %s
+                  restartPolicy: Never
                   initContainers: [{name: fusebox-agent, restartPolicy: Always}]
                   containers: [{name: worker}]
-                status: {phase: Running, podIP: %s, conditions: [{type: Ready, status: "True"}]}
+                status:
+                  phase: Running
+                  podIP: %s
+                  conditions: [{type: Ready, status: "True"}]
+                  initContainerStatuses: [{name: fusebox-agent, state: {running: {}}}]
                 """.formatted(NAMESPACE, pod.name(), pod.uid(), NAME, pod.node(), Loopback.IP);
         return SERIALIZATION.unmarshal(yaml, Pod.class);
     }

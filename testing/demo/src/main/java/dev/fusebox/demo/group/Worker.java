@@ -9,7 +9,8 @@ final class Worker {
     private final int rank;
     private final AgentClient agent;
     private final Lockstep job;
-    private volatile boolean stuck;
+    private volatile long epoch;
+    private volatile long stuckEpoch;
 
     Worker(int rank, AgentClient agent, Lockstep job) {
         this.rank = rank;
@@ -17,17 +18,24 @@ final class Worker {
         this.job = job;
     }
 
-    /** A stuck worker computes nothing, and does not tell its agent why. */
-    void stuck(boolean isStuck) {
-        stuck = isStuck;
+    /** A stuck worker computes nothing until the next epoch, and does not tell its agent why. */
+    void stick() {
+        stuckEpoch = epoch;
+    }
+
+    void unstick() {
+        stuckEpoch = 0;
     }
 
     void tryStep() throws InterruptedException {
         JsonNode group = agent.call("GET", "/v1/groups/" + Manifests.NAME).orElse(MissingNode.getInstance());
-        if (stuck || !group.path("fuse").asText().equals("Intact")) {
+        if (!group.path("fuse").asText().equals("Intact")) {
             return;
         }
-        long epoch = group.path("epoch").asLong();
+        epoch = group.path("epoch").asLong();
+        if (epoch == stuckEpoch) {
+            return;
+        }
         OptionalLong step = job.next(rank, epoch);
         if (step.isPresent()
                 && agent.call("POST", "/v1/progress?step=" + step.getAsLong()).isPresent()) {

@@ -34,7 +34,11 @@ record FactStream(LocalGroup group, FaultRunner faults) {
         ObjectNode message =
                 JSON.createObjectNode().put("now", Instant.now().toString()).put("reset", true);
         ObjectNode source = message.putObject("source").put("kind", "demo").put("group", LocalGroup.KEY);
-        Stream.of(Fault.values()).map(Fault::action).forEach(source.putArray("actions")::add);
+        ArrayNode actions = source.putArray("actions");
+        Stream.of(Fault.values()).map(Fault::action).forEach(actions::add);
+        if (faults.canHeal()) {
+            actions.add(FaultRoute.HEAL);
+        }
         faults.busy().ifPresent(sentence -> source.put("busy", sentence));
         message.putObject("groups").set(LocalGroup.KEY, group.failureGroup());
         ArrayNode pods = message.putObject("pods").putArray(LocalGroup.KEY);

@@ -38,6 +38,7 @@ public final class PageServer {
     private final Path files;
     private final FactStream facts;
     private final FaultRoute buttons;
+    private final HttpServer server;
     private final int port;
 
     /**
@@ -50,11 +51,16 @@ public final class PageServer {
         this.files = files;
         facts = new FactStream(group, faults);
         buttons = new FaultRoute(group, faults);
-        HttpServer server = listen(wantedPort);
+        server = listen(wantedPort);
         port = server.getAddress().getPort();
         server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
         server.createContext("/", this::handle);
         server.start();
+    }
+
+    /** Closes all connections. */
+    public void stop() {
+        server.stop(0);
     }
 
     public String url() {
