@@ -57,6 +57,26 @@ groups:
     annotations:
       summary: "Group {{ $labels.namespace }}/{{ $labels.group }} has hung for {{ $value | humanizeDuration }}."
       description: "Fusebox ends the hang only under a limit in detection.hang. See what the job waits for: kubectl fusebox why {{ $labels.group }} -n {{ $labels.namespace }}"
+  - alert: FuseboxLinkBroken
+    expr: label_replace(fusebox_failuregroup_condition{condition="LinksHealthy"} == 0, "namespace", "$1", "exported_namespace", "(.+)")
+    for: 2m
+    labels: {severity: warning}
+    annotations:
+      summary: "Some members of group {{ $labels.namespace }}/{{ $labels.group }} have not reached each other for two minutes."
+      description: "Kubernetes sees no such fault. Check the network between the pods that this names: kubectl fusebox matrix {{ $labels.group }} -n {{ $labels.namespace }}"
+  - alert: FuseboxPodOutOfServices
+    expr: label_replace(fusebox_failuregroup_marked_pods > 0, "namespace", "$1", "exported_namespace", "(.+)")
+    for: 1m
+    labels: {severity: warning}
+    annotations:
+      summary: "Fusebox has taken a failed pod of group {{ $labels.namespace }}/{{ $labels.group }} out of its Services."
+      description: "The pod returns when it has recovered. See what failed, and what blocks its repair: kubectl fusebox why {{ $labels.group }} -n {{ $labels.namespace }}"
+  - alert: FuseboxRepairMade
+    expr: label_replace(time() - fusebox_failuregroup_last_repair_timestamp_seconds < 900, "namespace", "$1", "exported_namespace", "(.+)")
+    labels: {severity: info}
+    annotations:
+      summary: "Fusebox has repaired a pod or node of group {{ $labels.namespace }}/{{ $labels.group }} in the last 15 minutes."
+      description: "See what failed, and what Fusebox did: kubectl fusebox why {{ $labels.group }} -n {{ $labels.namespace }}"
   - alert: FuseboxAgentWithoutOperator
     expr: fusebox_operator_attached == 0
     for: 10m

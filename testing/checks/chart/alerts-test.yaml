@@ -222,3 +222,36 @@ tests:
       exp_annotations:
         summary: "Commands in namespace team have waited for a group for five minutes, and hold their resources."
         description: "Their logs and the events of their workload say why: kubectl get events -n team --field-selector type=Warning"
+- name: a broken link, a pod out of its Services and a repair each fire an alert, which ends by itself
+  interval: 1m
+  input_series:
+  - {series: 'fusebox_failuregroup_condition{namespace="team",group="store",condition="LinksHealthy"}', values: "1 0x9 1x20"}
+  - {series: 'fusebox_failuregroup_condition{namespace="team",group="brief",condition="LinksHealthy"}', values: "1x4 0 1x25"}
+  - {series: 'fusebox_failuregroup_marked_pods{namespace="team",group="store"}', values: "0 1x9 0x20"}
+  - {series: 'fusebox_failuregroup_marked_pods{namespace="team",group="brief"}', values: "0x4 1 0x25"}
+  - {series: 'fusebox_failuregroup_last_repair_timestamp_seconds{namespace="team",group="store"}', values: "_x3 170x27"}
+  alert_rule_test:
+  - eval_time: 5m
+    alertname: FuseboxLinkBroken
+    exp_alerts:
+    - exp_labels: {severity: warning, namespace: team, group: store, condition: LinksHealthy}
+      exp_annotations:
+        summary: "Some members of group team/store have not reached each other for two minutes."
+        description: "Kubernetes sees no such fault. Check the network between the pods that this names: kubectl fusebox matrix store -n team"
+  - {eval_time: 25m, alertname: FuseboxLinkBroken, exp_alerts: []}
+  - eval_time: 5m
+    alertname: FuseboxPodOutOfServices
+    exp_alerts:
+    - exp_labels: {severity: warning, namespace: team, group: store}
+      exp_annotations:
+        summary: "Fusebox has taken a failed pod of group team/store out of its Services."
+        description: "The pod returns when it has recovered. See what failed, and what blocks its repair: kubectl fusebox why store -n team"
+  - {eval_time: 25m, alertname: FuseboxPodOutOfServices, exp_alerts: []}
+  - eval_time: 5m
+    alertname: FuseboxRepairMade
+    exp_alerts:
+    - exp_labels: {severity: info, namespace: team, group: store}
+      exp_annotations:
+        summary: "Fusebox has repaired a pod or node of group team/store in the last 15 minutes."
+        description: "See what failed, and what Fusebox did: kubectl fusebox why store -n team"
+  - {eval_time: 25m, alertname: FuseboxRepairMade, exp_alerts: []}
