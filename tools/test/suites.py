@@ -26,7 +26,7 @@ SOURCES = "checks checks/chart checks/manual quickstart training/referees measur
 SOURCES += " measure/services"
 DATABASES = {"redis-server", "postgresql", "mariadb-server", "nats-server"}
 PAGES = "checks/page checks/dashboard"
-LOOPBACK = "compat checks/agent checks/demo training/loopback"
+LOOPBACK = "compat checks/agent checks/demo checks/views training/loopback"
 
 
 def testing(folders: str) -> list[str]:
@@ -114,7 +114,7 @@ _SUITES = [
     in_idle_time(junit("long-seeds", "lab lab/world", set(), suffix="Test")),
     go("long-fusebox-run", "run", AGENT, "-run=BesideBusyLoops ./cmd/fusebox-run -long"),
     go("long-cgroup-v2", "run", AGENT | {"user-mode-linux", "iproute2"}, "-tags=long -run=CgroupV2 ./cmd/fusebox-run"),
-    pytest("long-browser", testing(PAGES), BROWSER),
+    pytest("long-browser", testing(f"{PAGES} checks/views"), BROWSER | JAVA),
     with_priority(pytest("long-clients", testing("compat checks/demo"), AGENT | BROWSER | HISTORY | {"curl"})),
     pytest("long-loopback", testing("training/loopback"), AGENT | {"curl", "openmpi-bin"}),
     replacing_cluster(pytest("long-embedded-cluster", testing("cluster/test"), CLUSTER)),

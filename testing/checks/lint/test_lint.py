@@ -32,6 +32,7 @@ TYPED_SOURCES = {
     "comparison with JobSet": ["testing/measure/jobset/run"],
     "service measurement": ["testing/measure/services/run", *SERVICE_CLIENT],
     "page helpers": [f"testing/checks/page/{name}.py" for name in ("fake_stream", "headless_browser", "scenes")],
+    "view helpers": ["testing/checks/views/all_views.py"],
     "dashboard helpers": [
         f"testing/checks/dashboard/{name}.py"
         for name in ("fake_jobs", "job/lockstep", "lockstep_job", "running_dashboard", "silent_relay")
@@ -40,7 +41,7 @@ TYPED_SOURCES = {
 }
 MODULE_PATH = "testing/cluster:testing/measure/cost:testing/measure/frameworks:client/python/src"
 MODULE_PATH += ":testing/measure/ranks:testing/measure/rivals:testing/measure/jobset:testing/checks:testing/checks/page"
-MODULE_PATH += ":testing/measure/start:testing/measure/services"
+MODULE_PATH += ":testing/measure/start:testing/measure/services:testing/checks/dashboard"
 
 
 def run(*command, cwd=ROOT, **variables):
