@@ -98,6 +98,7 @@ def test_survivors_show_the_notification_and_a_second_member_can_fail_before_bot
     web_demo.press(page, "kill", "trainer-5")
     expect(page.locator("#headline")).to_have_text(re.compile("trainer-2 froze, and trainer-5 "))
     expect(page.locator("[data-state=failed]")).to_have_count(2)
+    expect(page.locator("#incident")).to_contain_text("trainer-5 was declared failed too.")
     assert demo.request("POST", "fault?action=hang&member=trainer-0").status_code == 409
 
     web_demo.press(page, "heal")

@@ -108,7 +108,7 @@ def test_names_that_differ_only_in_their_middle_stay_apart(show, page):
             node=f"ip-10-0-1-17{rank // 2}.eu-central-1.compute.internal",
         )
     show(message)
-    expect(page.locator(".node-name")).to_have_text([f"ip-10-0-1-17{node}…" for node in range(3)])
+    expect(page.locator(".node-name")).to_have_text([f"ip-10-0-1-17{node}.eu…" for node in range(3)])
     assert len(set(page.locator(".tile strong").all_inner_texts())) == 6
     page.set_viewport_size({"width": 320, "height": 640})
     names = page.locator(".incidents span, .node-name, .tile strong")

@@ -191,6 +191,11 @@ public final class Hub {
         return groups.get(key, uid).flatMap(ManagedGroup::published);
     }
 
+    /** Returns the group's state with the changes that the debounce still delays, for a reader that writes nothing. */
+    public Optional<GroupState> latest(String key) {
+        return groups.get(key).flatMap(ManagedGroup::latest);
+    }
+
     /** Returns the last published state of all groups. */
     public List<GroupState> all() {
         return groups.all().stream().flatMap(g -> g.published().stream()).toList();

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 
 /**
  * All state of one FailureGroup object. Dropping the instance forgets the group; a new object of the same name gets a
- * new instance. Not thread-safe, except for {@link #published} and {@link #lifelessPauses}.
+ * new instance. Not thread-safe, except for {@link #published}, {@link #latest} and {@link #lifelessPauses}.
  */
 final class ManagedGroup {
     /** The short timers of an epoch have all run out after this time without a change. */
@@ -161,6 +161,10 @@ final class ManagedGroup {
     /** Returns the state to write to the status. */
     Optional<GroupState> published() {
         return debounce.published();
+    }
+
+    Optional<GroupState> latest() {
+        return debounce.latest();
     }
 
     /**

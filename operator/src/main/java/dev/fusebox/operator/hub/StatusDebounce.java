@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Decides when to write a group's status: a change of epoch or fuse at once, other changes in a batch after a delay.
- * Time is an argument. Not thread-safe, except for {@link #published}.
+ * Time is an argument. Not thread-safe, except for {@link #published} and {@link #latest}.
  */
 final class StatusDebounce {
     private static final Logger LOG = LoggerFactory.getLogger(StatusDebounce.class);
@@ -27,6 +27,7 @@ final class StatusDebounce {
     private static final long MORE_TO_COME_NANOS = 5_000_000_000L;
 
     private volatile Optional<GroupState> published = Optional.empty();
+    private volatile Optional<GroupState> latest = Optional.empty();
     private final Since deferred = new Since();
 
     /** Returns the state to write, without the changes that are still delayed. */
@@ -34,8 +35,14 @@ final class StatusDebounce {
         return published;
     }
 
+    /** Returns the state with those changes. */
+    Optional<GroupState> latest() {
+        return latest;
+    }
+
     /** Publishes or defers the group's current state, and returns which. */
     Outcome update(GroupState state, long now) {
+        latest = Optional.of(state);
         Optional<GroupState> before = published;
         if (before.filter(state::equals).isPresent()) {
             deferred.update(false, now);

@@ -28,7 +28,8 @@ record Headlines(GroupState state, List<IncidentStatus> incidents) {
     Optional<String> of(Problem problem) {
         return switch (problem.condition()) {
             case ConditionReason.STALLED -> Optional.of("The group needs manual action.");
-            case ConditionReason.STORM_ACTIVE -> Optional.of("Many members have failed at once.");
+            case ConditionReason.STORM_ACTIVE ->
+                Optional.of("Repairs wait, because many members have just failed at once.");
             case ConditionReason.LINKS_HEALTHY -> Optional.of("Some members cannot reach each other.");
             case ConditionReason.MEMBERS_INJECTED ->
                 Optional.of(

@@ -11,6 +11,7 @@ import dev.fusebox.operator.health.model.RemediationView;
 import dev.fusebox.operator.rules.Reason;
 import dev.fusebox.proto.v1.CommandError;
 import dev.fusebox.proto.v1.FirstError;
+import dev.fusebox.proto.v1.VerdictKind;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +25,7 @@ import java.util.stream.Stream;
 final class IncidentComposer {
     private static final int MAX_INCIDENTS = 5;
     private static final int MAX_PODS = 32;
+    private static final int MAX_LATER_FAILURES = 2;
     private static final int MAX_MESSAGE_LENGTH = 640;
     private static final String NO_ACTION = "None";
 
@@ -50,9 +52,9 @@ final class IncidentComposer {
             if (incident.id.equals(id)) {
                 Optional<RemediationView.Done> done = repairs.of(incident);
                 addOutcome(incident, done, forbidden(burn, state), existing);
-                String notes = (burn.rule() + " "
-                                + done.map(RemediationView.Done::note).orElse(""))
-                        .strip();
+                Stream<String> notes = Stream.concat(
+                        Stream.concat(Stream.of(burn.rule()), done.map(RemediationView.Done::note).stream()),
+                        laterFailures(burn, state));
                 incident.message = message(incident, state, notes, existing.map(stored -> stored.message));
             } else if (NO_ACTION.equals(incident.action)) {
                 repairs.of(incident).ifPresent(done -> addLateRepair(incident, done, state));
@@ -95,16 +97,38 @@ final class IncidentComposer {
     private static void addLateRepair(IncidentStatus incident, RemediationView.Done done, GroupState state) {
         incident.action = done.action();
         incident.result = done.result();
-        incident.message = message(incident, state, done.note(), Optional.ofNullable(incident.message));
+        incident.message = message(incident, state, Stream.of(done.note()), Optional.ofNullable(incident.message));
         // Only the newest incident keeps its result.
         incident.result = null;
     }
 
-    /** Returns the story, with its notes in a second line. A new leader may know no notes, and keeps the stored ones. */
-    private static String message(IncidentStatus incident, GroupState state, String notes, Optional<String> stored) {
-        Stream<String> second =
-                notes.isEmpty() ? stored.stream().flatMap(String::lines).skip(1) : Stream.of(notes);
-        String message = Stream.concat(Stream.of(new IncidentStory(incident, state).text()), second)
+    /** Returns a note for each of the first members that have failed after the burn, but before the next epoch. */
+    private static Stream<String> laterFailures(Incident burn, GroupState state) {
+        return state.cases().stream()
+                .filter(open -> open.epoch() == burn.epoch() && !burn.subjects().contains(open.uid()))
+                .filter(open -> open.is(VerdictKind.UNREACHABLE) && !open.uncorroborated())
+                .map(open -> laterFailure(open.name()))
+                .limit(MAX_LATER_FAILURES);
+    }
+
+    private static String laterFailure(String pod) {
+        return pod + " was declared failed too.";
+    }
+
+    /**
+     * Returns the story, and below it one line for each note. Stored notes stay, because a new leader does not know them.
+     * When a revised cause names a pod, the note about its failure goes.
+     */
+    private static String message(
+            IncidentStatus incident, GroupState state, Stream<String> notes, Optional<String> stored) {
+        List<String> outdated = FailureText.pods(incident).stream()
+                .map(IncidentComposer::laterFailure)
+                .toList();
+        Stream<String> all = Stream.concat(
+                        stored.stream().flatMap(String::lines).skip(1), notes)
+                .filter(note -> !note.isEmpty() && !outdated.contains(note))
+                .distinct();
+        String message = Stream.concat(Stream.of(new IncidentStory(incident, state).text()), all)
                 .collect(Collectors.joining("\n"));
         return message.substring(0, Math.min(message.length(), MAX_MESSAGE_LENGTH));
     }
@@ -176,7 +200,7 @@ final class IncidentComposer {
         // The rule that blocked a repair is left out, because an earlier incident no longer waits for it.
         boolean wasBlocked = NO_ACTION.equals(burn.action) && burn.result != null;
         incident.message = burn.message == null || wasBlocked
-                ? message(incident, state, "", Optional.ofNullable(burn.message))
+                ? message(incident, state, Stream.empty(), Optional.ofNullable(burn.message))
                 : burn.message;
         return incident;
     }

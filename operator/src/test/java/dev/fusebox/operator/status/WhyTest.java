@@ -126,6 +126,15 @@ class WhyTest {
     }
 
     @Test
+    void incidentKeepsANoteOfASecondMemberThatFailedBeforeTheNextEpoch() {
+        List<Case> both = List.of(Groups.CASE, Groups.of("b"));
+        FailureGroupStatus during = first(state(1, Fuse.BURNT, List.of(A, B), both, RemediationView.EMPTY));
+        assertThat(incident(next(burnt(RemediationView.EMPTY), during)).message.lines())
+                .endsWith("pod-b was declared failed too.")
+                .hasSize(2);
+    }
+
+    @Test
     void repairThatTheAgentRefusedIsNotToldAsMade() {
         RemediationView.Done refused = new RemediationView.Done("a", 1, "Restart", "Disobeyed", LATE, "");
         assertThat(incident(first(burnt(done(refused)))).message)

@@ -1,7 +1,7 @@
 package dev.fusebox.demo.group;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.net.HostAndPort;
 import dev.fusebox.api.v1alpha1.FailureGroup;
 import dev.fusebox.demo.network.Loopback;
@@ -19,10 +19,12 @@ import dev.fusebox.operator.loop.HubLoop;
 import dev.fusebox.operator.repair.Result;
 import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.operator.rules.Reason;
+import dev.fusebox.operator.status.StatusComposer;
 import dev.fusebox.proto.v1.OperatorMessage;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The operator's own gateway, hub and status composer, with one FailureGroup in memory in place of an API server. It
@@ -38,7 +40,6 @@ final class LocalOperator {
     private final HubLoop loop;
     private final AgentGateway gateway;
     private final GroupSync sync;
-    private volatile JsonNode stored = MissingNode.getInstance();
 
     LocalOperator(Network network) throws IOException {
         this.network = network;
@@ -63,10 +64,14 @@ final class LocalOperator {
         reconcile();
     }
 
-    /** Returns the FailureGroup with its latest status. There is no API server to spare, so details do not wait 5 s. */
-    JsonNode group() {
-        reconcile();
-        return stored;
+    /** Returns the FailureGroup with its present status. In a cluster, details would wait up to 5 s for their write. */
+    synchronized JsonNode group() {
+        ObjectNode shown = Manifests.json(group);
+        loop.hub()
+                .latest(LocalGroup.KEY)
+                .map(state -> StatusComposer.compose(state, Optional.ofNullable(group.getStatus()), Instant.now()))
+                .ifPresent(status -> shown.set("status", Manifests.json(status)));
+        return shown;
     }
 
     /** Adds the pod, and returns the address at which its agent reaches the operator. */
@@ -83,7 +88,6 @@ final class LocalOperator {
     private synchronized void reconcile() {
         sync.sync(group, System.nanoTime(), Instant.now()).ifPresent(group::setStatus);
         sync.confirmEpoch(group);
-        stored = Manifests.json(group);
     }
 
     /** Sends a message in which each peer's address is that of the receiver's relay to the peer. */

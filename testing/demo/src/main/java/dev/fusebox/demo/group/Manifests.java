@@ -1,6 +1,6 @@
 package dev.fusebox.demo.group;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.fusebox.api.v1alpha1.FailureGroup;
 import dev.fusebox.demo.network.Loopback;
 import io.fabric8.kubernetes.api.model.Node;
@@ -28,6 +28,7 @@ final class Manifests {
                   selector: {matchLabels: {app: %s}}
                   minMembers: %s
                   detection: {hang: {burnAfterSeconds: 10}}
+                  remediation: {maxUnhealthy: "100%%"}
                 """.formatted(NAMESPACE, NAME, UUID.randomUUID(), Instant.now(), NAME, MEMBERS);
         return SERIALIZATION.unmarshal(yaml, FailureGroup.class);
     }
@@ -62,7 +63,7 @@ final class Manifests {
         return SERIALIZATION.unmarshal(yaml, Node.class);
     }
 
-    static JsonNode json(FailureGroup group) {
-        return SERIALIZATION.convertValue(group, JsonNode.class);
+    static ObjectNode json(Object object) {
+        return SERIALIZATION.convertValue(object, ObjectNode.class);
     }
 }
