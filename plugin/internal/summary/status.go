@@ -3,6 +3,7 @@ package summary
 import (
 	"encoding/json"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -76,7 +77,8 @@ func NewStatus(groups []Group, view View) Status {
 // Text has the groups, and below them the nodes.
 func (s Status) Text() string { return s.groupsText() + nodesText(s.Nodes, s.view) }
 
-// groupsText is a table, with a line for each problem and each paused group below it.
+// groupsText is a table, with a line for each problem and each paused group below it. When the table is too wide for
+// the terminal, the headlines stand below it too.
 func (s Status) groupsText() string {
 	if len(s.Groups) == 0 {
 		return s.view.NoGroups()
@@ -86,11 +88,12 @@ func (s Status) groupsText() string {
 		first = 1
 	}
 	rows := [][]string{strings.Fields("NAMESPACE NAME FUSE EPOCH MEMBERS HEALTHY MODE READY REASON TYPE STEP AGE SEVERITY PROBLEM")[first:]}
-	var problems strings.Builder
+	var headlines, problems strings.Builder
 	for _, g := range s.Groups {
 		var worst statusProblem
 		if len(g.Problems) > 0 {
 			worst = g.Problems[0]
+			headlines.WriteString(terminal.Sentence(g.Namespace+"/"+g.Name+" now: "+worst.Severity+": "+worst.Headline, s.view.Width))
 		}
 		rows = append(rows, []string{
 			g.Namespace, g.Name, g.Fuse, g.Epoch.String(), g.Members.String(), g.Healthy.String(), g.Mode,
@@ -105,5 +108,11 @@ func (s Status) groupsText() string {
 			problems.WriteString(terminal.Sentence(line, s.view.Width))
 		}
 	}
-	return terminal.Table(rows) + problems.String()
+	table := terminal.Table(rows)
+	if s.view.Width > 0 && slices.ContainsFunc(strings.Split(table, "\n"), func(line string) bool { return len(line) > s.view.Width }) {
+		dropColumn(rows, "SEVERITY")
+		dropColumn(rows, "PROBLEM")
+		table = terminal.Table(rows) + headlines.String()
+	}
+	return table + problems.String()
 }

@@ -39,3 +39,13 @@ func TestStatusShowsOnlyTheOperatorsListOfProblems(t *testing.T) {
 		t.Errorf("the JSON is %s", got)
 	}
 }
+
+func TestHeadlineStandsBelowATableThatIsTooWideForIt(t *testing.T) {
+	var group Group
+	group.Status.Problems = []Problem{{Reason: "Burnt", Severity: Error, Headline: "a froze.", Message: "Burnt."}}
+	for width, want := range map[int]string{0: "Error      a froze.\n", 200: "Error      a froze.\n", 100: "\n/ now: Error: a froze.\n"} {
+		if got := NewStatus([]Group{group}, View{Width: width}).Text(); !strings.Contains(got, want) {
+			t.Errorf("at a width of %d, got %q, want %q", width, got, want)
+		}
+	}
+}

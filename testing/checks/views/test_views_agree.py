@@ -12,7 +12,9 @@ TONES = {"Error": {"bad"}, "Warning": {"warn", "idle"}, "": {"good", "idle"}}
 READ = """(row) => {
   const headline = document.querySelector(row ? "[data-group] p" : "#headline").textContent;
   const tone = document.querySelector(row ? "[data-group] .badge" : "#summary").dataset.tone;
-  const text = document.querySelector(row ? "[data-group]" : "main").textContent;
+  const nodes = document.createTreeWalker(document.querySelector(row ? "[data-group]" : "main"), NodeFilter.SHOW_TEXT);
+  let text = "";
+  while (nodes.nextNode()) text += nodes.currentNode.data + " ";
   const count = (selector) => document.querySelectorAll(selector).length;
   return { headline, tone, text, failed: count("[data-state=failed], #incident [data-tone=bad]") };
 }"""

@@ -47,6 +47,10 @@ def test_pods_of_a_lost_node_leave_their_services_and_return_while_a_pod_with_a_
     def pods_with_event(reason):
         return {event["involvedObject"]["name"] for event in job.items("v1", "events") if event["reason"] == reason}
 
+    def marked_pods():
+        metrics = job.cluster.operator_metrics().items()
+        return sum(value for name, value in metrics if "_marked_pods{" in name and f'"{job.namespace}"' in name)
+
     def servers_started():
         return [(line.uid, line.restarts) for line in job.logs.lines("serves", container="program")]
 
@@ -71,6 +75,7 @@ def test_pods_of_a_lost_node_leave_their_services_and_return_while_a_pod_with_a_
         assert clients[name].failed_requests(since, since + 3)[0] > 0
         assert clients[name].ready_pods()[-1][1] == members[name] - {pod}
     job.until("the events of the marks", lambda: pods_with_event("PodLeftServices") >= set(lost.values()))
+    job.until("the metric of the marks", lambda: marked_pods() == len(lost), poll_seconds=1)
 
     job.cluster.heal(cut)
     host.send(signal.SIGCONT, agent)

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  */
 record IncidentStory(IncidentStatus incident, GroupState state) {
     String text() {
-        return Stream.of(Optional.of(failure()), notification(), streak(), repair(), rung(), traffic(), recovery())
+        return Stream.of(Optional.of(failure()), notification(), streak(), repair(), rung(), ending())
                 .flatMap(Optional::stream)
                 .collect(Collectors.joining(". ", "", "."));
     }
@@ -73,7 +73,7 @@ record IncidentStory(IncidentStatus incident, GroupState state) {
                 .orElse(restart);
     }
 
-    /** Once the group is whole, the rule that blocked a repair no longer matters. */
+    /** Once the group is whole, neither the lack of a repair nor the rule that blocked one matters. */
     private Optional<String> repair() {
         Optional<String> blocked = Stream.of(Reason.values())
                 .filter(reason -> reason.text().equals(incident.result) && !isOver())
@@ -85,7 +85,7 @@ record IncidentStory(IncidentStatus incident, GroupState state) {
                 .map(this::repair)
                 .findFirst()
                 .or(() -> blocked)
-                .or(() -> Optional.of("Fusebox made no repair").filter(_ -> rung().isEmpty()));
+                .or(() -> Optional.of("Fusebox made no repair").filter(_ -> rung().isEmpty() && !isOver()));
     }
 
     private String repair(Action.Kind kind) {
@@ -106,23 +106,31 @@ record IncidentStory(IncidentStatus incident, GroupState state) {
         };
     }
 
-    private Optional<String> traffic() {
-        FailureKind how = FailureText.how(incident);
-        if (!state.isService() || !namesFailedPods() || how == FailureKind.JOINED || how == FailureKind.REQUESTED) {
-            return Optional.empty();
+    /** The story of a service ends with the time for which its failed pod got traffic. */
+    private Optional<String> ending() {
+        Optional<String> whole = timeUntil(TimelineEvent.WHOLE);
+        if (!state.isService()) {
+            return whole.map(time -> "The group was whole again after " + time);
         }
-        String got = hasEarlySign() ? "The pod got traffic for " : "After the detection, the pod got traffic for ";
-        Optional<String> marked = timeUntil(TimelineEvent.LEFT_SERVICES)
-                .map(time -> got + time + ", until Fusebox took it out of its Services");
-        return timeUntil(TimelineEvent.UNREADY)
-                .map(time -> got + "at most " + time)
-                .or(() -> marked)
+        Optional<String> served = whole.map(time -> "All members served again after " + time);
+        FailureKind how = FailureText.how(incident);
+        if (!namesFailedPods() || how == FailureKind.JOINED || how == FailureKind.REQUESTED) {
+            return served;
+        }
+        return traffic()
+                .map(traffic ->
+                        traffic + served.map(sentence -> ". " + sentence).orElse(""))
+                .or(() -> whole.map(time -> "The pod got traffic until all served again, after " + time))
                 .or(() -> Optional.of("The pod was not seen to leave its Services"));
     }
 
-    private Optional<String> recovery() {
-        String whole = state.isService() ? "All members served again after " : "The group was whole again after ";
-        return timeUntil(TimelineEvent.WHOLE).map(time -> whole + time);
+    /** Returns how the failed pod's traffic has ended; empty if it has not. */
+    private Optional<String> traffic() {
+        String got = hasEarlySign() ? "The pod got traffic for " : "After the detection, the pod got traffic for ";
+        return timeUntil(TimelineEvent.UNREADY)
+                .map(time -> got + "at most " + time)
+                .or(() -> timeUntil(TimelineEvent.LEFT_SERVICES)
+                        .map(time -> got + time + ", until Fusebox took it out of its Services"));
     }
 
     /** Nothing shows when a server began to fail its check, so its times count from the detection. */

@@ -37,15 +37,16 @@ final class Timeline {
 
     Timeline(List<Point> stored) {
         stored.forEach(point -> offsets.put(point.event(), point.milliseconds()));
+        // The time of this event is only an upper bound, so it counts also if it has happened before the first look.
+        awaited.add(TimelineEvent.UNREADY);
     }
 
     /** Begins the timeline of a failure of which the operator learns now. */
     void begin(long nowNanos) {
         originNanos = Optional.of(nowNanos);
         set(TimelineEvent.RECORDED, nowNanos);
-        // These may have happened before the first call of watch, which would then leave them out.
+        // The commands may have ended before the first call of watch, which would then leave the event out.
         awaited.add(TimelineEvent.COMMANDS_ENDED);
-        awaited.add(TimelineEvent.UNREADY);
     }
 
     /** Ties a stored timeline to this leader's clock, given the time on that clock of one of the stored events. */
