@@ -98,7 +98,7 @@ class TestDashboard:
         job.until_true("ApplicationProgressing")
         expect(page.locator("[data-phi]")).to_have_count(SIZE)
         victim, began = next(job.victims), time.time()
-        page.evaluate(STOPWATCH, ["#summary", victim])
+        page.evaluate(STOPWATCH, ["#summary:not([data-tone=warn])", victim])
         with job.broken(fault, victim):
             named_at = job.until_named(victim, after=began)
             seconds = seen_at(page) - named_at

@@ -20,12 +20,14 @@ import dev.fusebox.operator.health.model.Stalls;
 import dev.fusebox.operator.rules.Action;
 import dev.fusebox.operator.rules.Decision;
 import dev.fusebox.operator.rules.Reason;
+import dev.fusebox.operator.rules.Startup;
 import dev.fusebox.proto.v1.ProgressReport;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -143,6 +145,38 @@ final class Groups {
                 Optional.empty(),
                 Attempts.EMPTY,
                 Availability.FULL,
+                Optional.empty(),
+                List.of());
+    }
+
+    /** Returns an intact group in which only the agent of a reaches the operator, and with these starting pods. */
+    static GroupState withSilentAgent(Map<String, Startup> startups, RemediationView view) {
+        return new GroupState(
+                "shop/g",
+                4,
+                1,
+                Fuse.INTACT,
+                2,
+                List.of(A, B),
+                List.of("a"),
+                List.of("a"),
+                1,
+                List.of(),
+                List.of(),
+                Map.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                "",
+                view,
+                List.of(),
+                List.of(),
+                TimeLost.NONE,
+                ProgressReport.getDefaultInstance(),
+                Protection.UNKNOWN,
+                Optional.empty(),
+                Attempts.EMPTY,
+                new Availability(startups, OptionalInt.of(2), false, 0, 2, Set.of()),
                 Optional.empty(),
                 List.of());
     }

@@ -25,8 +25,10 @@ import dev.fusebox.operator.health.model.Stalls;
 import dev.fusebox.operator.rules.Action;
 import dev.fusebox.operator.rules.Decision;
 import dev.fusebox.operator.rules.Reason;
+import dev.fusebox.operator.rules.Startup;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -55,6 +57,14 @@ class RemediationConditionsTest {
                 .policy()));
         says(withheld, "False", "UnattendedNotApplied");
         assertThat(withheld.getMessage()).contains("unattended.namespaces");
+    }
+
+    @Test
+    void remediationAllowedBlamesTheNetworkOnlyIfTheSilentAgentsPodHasStarted() {
+        RemediationView tooFew = view(policy(Mode.ENFORCE), Reason.TOO_FEW_AGENTS);
+        Map<String, Startup> starting = Map.of("b", new Startup(Startup.Phase.PROTECTED, false));
+        says(condition(first(Groups.withSilentAgent(starting, tooFew)), "RemediationAllowed"), "True", "Allowed");
+        says(condition(first(Groups.withSilentAgent(Map.of(), tooFew)), "RemediationAllowed"), "False", "TooFewAgents");
     }
 
     @Test
