@@ -123,7 +123,7 @@ class WaitReasonTest {
         cluster.report(2, 1, FuseState.BURNT);
         cluster.accuse(0, 1, 1);
         cluster.vote(0, 1, 1);
-        assertThat(cluster.run(100).waitingFor()).endsWith("cart-1 (its agent has been silent since the fuse burnt)");
+        assertThat(cluster.run(100).waitingFor()).endsWith("cart-1 (its agent has not reported the burn yet)");
 
         cluster.probes(0, 1, false);
 

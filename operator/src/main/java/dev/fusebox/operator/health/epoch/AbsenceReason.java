@@ -80,7 +80,7 @@ record AbsenceReason(AgentStates agentStates, boolean tookOver) {
         }
         return eligibility.mayForm(pod)
                 ? "its fusebox-run does not wait for the next epoch yet"
-                : "its agent has been silent since the fuse burnt";
+                : "its agent has not reported the burn yet";
     }
 
     private String ofAttachedAgent(PodFact pod, String group) {

@@ -37,6 +37,8 @@ final class Timeline {
 
     Timeline(List<Point> stored) {
         stored.forEach(point -> offsets.put(point.event(), point.milliseconds()));
+        // The time of this event is only an upper bound, so it counts also if it has happened before the first look.
+        awaited.add(TimelineEvent.UNREADY);
     }
 
     /** Begins the timeline of a failure of which the operator learns now. */

@@ -1,6 +1,6 @@
 package dev.fusebox.demo.group;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.fusebox.api.v1alpha1.FailureGroup;
 import dev.fusebox.demo.network.Loopback;
 import io.fabric8.kubernetes.api.model.Node;
@@ -28,11 +28,12 @@ final class Manifests {
                   selector: {matchLabels: {app: %s}}
                   minMembers: %s
                   detection: {hang: {burnAfterSeconds: 10}}
+                  remediation: {maxUnhealthy: "100%%"}
                 """.formatted(NAMESPACE, NAME, UUID.randomUUID(), Instant.now(), NAME, MEMBERS);
         return SERIALIZATION.unmarshal(yaml, FailureGroup.class);
     }
 
-    /** The pod stays ready whatever happens to it, so that only the agents can reveal a fault. */
+    /** A pod of a job. It stays ready whatever happens to it, so that only the agents can reveal a fault. */
     static Pod pod(PodIdentity pod) {
         String yaml = """
                 apiVersion: v1
@@ -40,9 +41,14 @@ final class Manifests {
                 metadata: {namespace: %s, name: %s, uid: %s, labels: {app: %s}}
                 spec:
                   nodeName: %s
+                  restartPolicy: Never
                   initContainers: [{name: fusebox-agent, restartPolicy: Always}]
                   containers: [{name: worker}]
-                status: {phase: Running, podIP: %s, conditions: [{type: Ready, status: "True"}]}
+                status:
+                  phase: Running
+                  podIP: %s
+                  conditions: [{type: Ready, status: "True"}]
+                  initContainerStatuses: [{name: fusebox-agent, state: {running: {}}}]
                 """.formatted(NAMESPACE, pod.name(), pod.uid(), NAME, pod.node(), Loopback.IP);
         return SERIALIZATION.unmarshal(yaml, Pod.class);
     }
@@ -57,7 +63,7 @@ final class Manifests {
         return SERIALIZATION.unmarshal(yaml, Node.class);
     }
 
-    static JsonNode json(FailureGroup group) {
-        return SERIALIZATION.convertValue(group, JsonNode.class);
+    static ObjectNode json(Object object) {
+        return SERIALIZATION.convertValue(object, ObjectNode.class);
     }
 }
