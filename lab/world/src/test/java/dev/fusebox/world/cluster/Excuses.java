@@ -45,7 +45,7 @@ public final class Excuses {
         SILENT_PAUSE,
         /** A restarted container waits for an operator that may have heard of the burn, or of a member's loss. */
         TOLD_BURN,
-        /** An operator has heard a pod that now lacks it, and the pod may not be evicted. */
+        /** An operator has heard a pod that now lacks it, and the pod may not be evicted, or has no witness. */
         UNHEARD_POD,
         /** A JobSet has two faults and one restart, which has covered both only in the twin. */
         ONE_RESTART_FOR_TWO_FAULTS
@@ -150,7 +150,8 @@ public final class Excuses {
                 && !policy.ignoresDisruptions()
                 && policy.backoffLimit() == 0
                 && job.workload.restarts() >= policy.maxRestarts();
-        return (job.group.refusesEvictions() || evictionEndsWorkload)
+        boolean lacksWitness = job.group.pods().stream().noneMatch(SimPod::reachesOperator);
+        return (job.group.refusesEvictions() || evictionEndsWorkload || lacksWitness)
                 && job.group.pods().stream().anyMatch(pod -> pod.operatorBlocked && waitsAlthoughKnown(pod));
     }
 

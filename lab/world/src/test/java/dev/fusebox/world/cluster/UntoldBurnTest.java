@@ -78,6 +78,19 @@ class UntoldBurnTest {
     }
 
     @Test
+    void saveOutlastsTheHardLeaseAfterAnotherMemberHasGone() {
+        start(SimOwner.JOB, 1);
+        loseOperatorFor(300);
+        job.workload.pod(1).evict();
+        await(() -> job.runningCommands() < PODS, 10);
+        job.job.saveSeconds = OptionalDouble.of(SAVE_SECONDS);
+
+        world.run(SAVE_SECONDS - 5);
+
+        assertThat(job.job.commands).as(world::timeline).hasSize(PODS - 1);
+    }
+
+    @Test
     void saveEndsWithTheHardLeaseOnceAMemberHasToldTheOperator() {
         start(SimOwner.JOB, SAVE_SECONDS);
         job.group.pods().forEach(pod -> pod.operatorBlocked = true);

@@ -25,6 +25,8 @@ class KnownStoriesTest {
             no operator, then an eviction | SAMPLE_JOB        | 3 | 2 | 0   | FIRST_FIT | false | OPERATOR_LOST EVICTED
             a broken pod network          | SAMPLE_JOB        | 3 | 2 | 0   | FIRST_FIT | false | NODE_WITHOUT_POD_NETWORK
             four pods split evenly        | SAMPLE_JOB        | 4 | 2 | 0   | FIRST_FIT | false | EVEN_SPLIT
+            halves that restart in place  | STATEFUL_SET      | 4 | 2 | 0   | FIRST_FIT | false | EVEN_SPLIT
+            a stall behind a budget       | JOB_ON_FAILURE    | 2 | 1 | 0   | FIRST_FIT | true  | AGENT_STOPPED
             an agent stalls               | JOB_WITHOUT_RETRY | 3 | 2 | 0   | FIRST_FIT | false | AGENT_STOPPED
             a storage outage              | SAMPLE_JOB        | 3 | 0 | 0   | FIRST_FIT | false | STORAGE_OUTAGE
             an outage of one rank         | DEFAULT_JOB       | 3 | 2 | 0   | FIRST_FIT | false | OUTAGE_OF_ONE_RANK

@@ -237,7 +237,7 @@ public final class CommandDeadlines implements Fence {
         if (nowNanos < command.saveEndNanos) {
             return AwaitedPod.Reason.TERMINATING;
         }
-        if (nowNanos < leaseEndNanos(command)) {
+        if (nowNanos < leaseEndNanos(command) || (heard && evidence.hasJustAttached(command.uid(), nowNanos))) {
             return heard ? AwaitedPod.Reason.ENDING : AwaitedPod.Reason.FENCED;
         }
         return heard ? AwaitedPod.Reason.SLOW_TO_END : AwaitedPod.Reason.UNWITNESSED;

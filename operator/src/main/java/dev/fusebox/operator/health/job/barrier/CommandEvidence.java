@@ -43,6 +43,14 @@ record CommandEvidence(String group, AgentStates agentStates) {
                 .orElse(Command.PAST);
     }
 
+    /** An agent that wakes from a stall first repeats what its supervisor said before, which may be long outdated. */
+    boolean hasJustAttached(String uid, long nowNanos) {
+        return agentStates
+                .connection(uid)
+                .filter(stream -> nowNanos - stream.sinceNanos() < RUNNING_REPORT_NANOS)
+                .isPresent();
+    }
+
     /** Returns the time of the connected agent's last message, unless that came before the given time. */
     private Optional<Long> lastHeardNanos(String uid, long notBeforeNanos) {
         return agentStates

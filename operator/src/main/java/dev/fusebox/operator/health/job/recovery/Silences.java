@@ -27,14 +27,14 @@ import java.util.stream.Collectors;
  * @param silentSinceNanos since when those probes have failed
  * @param neverConnected the pods whose agents have not yet reached this leader of the operator
  * @param disconnectedSinceNanos since when the job has been down while the operator has not heard the pod
- * @param replacedHalf in an even split, the half whose pods were replaced in vain, and which now probes the other
+ * @param probingHalf in an even split, the half that probes the other, whose turn it is to be replaced
  */
 record Silences(
         Map<String, List<String>> probers,
         Map<String, Long> silentSinceNanos,
         Set<String> neverConnected,
         Map<String, Long> disconnectedSinceNanos,
-        Set<String> replacedHalf) {
+        Set<String> probingHalf) {
     static final Silences NONE = new Silences(Map.of(), Map.of(), Set.of(), Map.of(), Set.of());
 
     /** A few probers are enough to find one that reaches the pod, and keep the traffic of a large group low. */
@@ -61,7 +61,7 @@ record Silences(
                 : heard.size() > 2 && unaccused.size() == 1;
         // When one pod of a pair is lost, the survivor finds itself cut off and is accused too, but must still probe.
         List<String> usual = unaccused.isEmpty() || disputed ? heard : unaccused;
-        Set<String> half = replacedHalf(seen, started, heard, rounds);
+        Set<String> half = probingHalf(seen, started, heard, rounds);
         List<String> witnesses =
                 half.isEmpty() ? usual : heard.stream().filter(half::contains).toList();
         Set<String> loneAccusers = loneAccusers(verdicts, heard);
@@ -96,9 +96,9 @@ record Silences(
      * When half of the heard pods are silent to the other half, either may be at fault, as in a pair. So once the silent
      * ones have had more replacements in a row, the halves change roles. That lasts until the other half is replaced.
      */
-    private Set<String> replacedHalf(
+    private Set<String> probingHalf(
             Observation seen, List<PodFact> started, List<String> heard, ToIntFunction<PodFact> rounds) {
-        if (seen.isIntact() || !heard.containsAll(replacedHalf)) {
+        if (seen.isIntact() || !heard.containsAll(probingHalf)) {
             return Set.of();
         }
         Map<Boolean, List<PodFact>> bySilence = started.stream()
@@ -106,11 +106,27 @@ record Silences(
                 .collect(Collectors.partitioningBy(this::isSilent));
         List<PodFact> silent = bySilence.getOrDefault(true, List.of());
         List<PodFact> others = bySilence.getOrDefault(false, List.of());
+        if (silent.isEmpty() && probingHalf.isEmpty()) {
+            return halfOfFirst(seen, others);
+        }
         boolean isTurnOfOthers = silent.size() > 1
                 && silent.size() == others.size()
                 && silent.stream().mapToInt(rounds).min().orElseThrow()
                         > others.stream().mapToInt(rounds).max().orElseThrow();
-        return isTurnOfOthers ? PodUids.uids(silent) : replacedHalf;
+        return isTurnOfOthers ? PodUids.uids(silent) : probingHalf;
+    }
+
+    /** When all pods probe, each is reached from its own half, so none is silent. The first pod's probes show the halves. */
+    private static Set<String> halfOfFirst(Observation seen, List<PodFact> heard) {
+        if (heard.size() <= 2) {
+            return Set.of();
+        }
+        List<String> first = List.of(heard.getFirst().uid());
+        List<PodFact> half = heard.stream()
+                .filter(pod -> first.contains(pod.uid())
+                        || seen.agents().isReachedBy(first, pod).orElse(true))
+                .toList();
+        return 2 * half.size() == heard.size() ? PodUids.uids(half) : Set.of();
     }
 
     /**
