@@ -9,8 +9,8 @@ import java.util.concurrent.TimeUnit;
 /**
  * The operator's latest advice, which ends a wait that no operator is left to end. A command that has run exits, so
  * that its controller acts. A command steps aside if no operator has ever heard its pod, or if its container has
- * restarted and all members of its last epoch agree. Every other command keeps
- * waiting, because the operator may have replaced its pod. docs/develop/fence.md has the argument.
+ * restarted and all members of its last epoch agree. Every other command keeps waiting, because the operator may have
+ * replaced its pod. docs/develop/fence.md has the argument.
  */
 final class KeptAdvice {
     /** The operator removes a pod that it does not hear only if that pod's command ends within this time. */

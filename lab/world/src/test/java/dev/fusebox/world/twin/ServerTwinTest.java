@@ -20,8 +20,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Compares servers with their twins. {@code -Dfusebox.world.servers=FIRST-LAST} chooses other seeds, which must keep the promised bound. A single seed is
- * printed with its timelines.
+ * Compares servers with their twins. {@code -Dfusebox.world.servers=FIRST-LAST} chooses other seeds, which must keep
+ * the promised bound. A single seed is printed with its timelines.
  */
 class ServerTwinTest {
     /** CI runs one seed for each first fault, and all that are marked here. */

@@ -17,9 +17,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Compares jobs with their twins. {@code -Dfusebox.world.twins=FIRST-LAST} chooses other seeds, which must keep the promised bound, and {@code
- * -Dfusebox.world.profile} one profile. {@code -Dfusebox.world.own=true} keeps only the seeds with a fault of Fusebox,
- * and {@code -Dfusebox.world.manifest} gives all seeds one {@link Manifest}. A single seed is printed with its timelines.
+ * Compares jobs with their twins. {@code -Dfusebox.world.twins=FIRST-LAST} chooses other seeds, which must keep the
+ * promised bound, and {@code -Dfusebox.world.profile} one profile. {@code -Dfusebox.world.own=true} keeps only the
+ * seeds with a fault of Fusebox, and {@code -Dfusebox.world.manifest} gives all seeds one {@link Manifest}. A single
+ * seed is printed with its timelines.
  */
 class TwinSeedsTest {
     /** CI runs one seed for each first fault, and all that are marked here. */

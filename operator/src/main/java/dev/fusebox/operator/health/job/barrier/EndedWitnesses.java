@@ -37,11 +37,9 @@ final class EndedWitnesses {
             nodes = List.of();
         }
         List<PodFact> pods = input.now().candidates();
-        if (current.life().fuse() != Fuse.INTACT
-                || !pods.stream().map(PodFact::uid).allMatch(isWitness)) {
-            return;
-        }
-        if (!pods.isEmpty()) {
+        if (current.life().fuse() == Fuse.INTACT
+                && !pods.isEmpty()
+                && pods.stream().map(PodFact::uid).allMatch(isWitness)) {
             nodes = pods.stream().allMatch(this::endsWithAnyMember) ? someNodes(pods) : List.of();
         }
     }
@@ -62,6 +60,11 @@ final class EndedWitnesses {
                 .toList();
     }
 
+    private boolean mayWorkUnheard(PodFact pod) {
+        return !evidence.agentStates().isAttached(pod.uid())
+                && !(pod.finished() && pod.command().terminated());
+    }
+
     /** Returns the nodes for the next leader. */
     List<String> nodes() {
         return nodes;
@@ -73,9 +76,13 @@ final class EndedWitnesses {
      */
     Optional<Long> endNanos(Command command, FenceInput input, Predicate<String> isStored) {
         Collection<PodFact> pods = input.now().pods().all();
-        // A member that has succeeded has left as planned, and nobody misses it.
+        // A member that has succeeded has left as planned, and nobody misses it. Nor do pods that are enough for an
+        // epoch
+        // of their own, which may have begun without a status write.
         return stored.filter(fence -> fence.epoch() == command.epoch && isStored.test(command.uid()))
                 .filter(_ -> pods.stream().noneMatch(PodFact::hasSucceeded))
+                .filter(_ -> pods.stream().filter(this::mayWorkUnheard).count()
+                        < input.now().pods().minMembers())
                 .filter(fence -> fence.witnessNodes().stream()
                         .filter(node -> input.nodes().apply(node) == NodeState.READY)
                         .anyMatch(node -> pods.stream()

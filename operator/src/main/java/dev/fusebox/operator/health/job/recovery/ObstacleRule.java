@@ -261,9 +261,9 @@ enum ObstacleRule implements Rule<ObstacleRule.Start, Obstacle> {
         }
     },
     /**
-     * When every agent reaches the operator but no other agent, the commands step aside, with their ranks if they need them. Otherwise a NetworkPolicy that
-     * closes only the agents' port would keep a healthy job down. In a pair, one broken pod looks the same, so where pods
-     * may be replaced, both are replaced first.
+     * When every agent reaches the operator but no other agent, the commands step aside, with their ranks if they need
+     * them. Otherwise a NetworkPolicy that closes only the agents' port would keep a healthy job down. In a pair, one
+     * broken pod looks the same, so where pods may be replaced, both are replaced first.
      */
     AGENTS_CUT_APART {
         @Override

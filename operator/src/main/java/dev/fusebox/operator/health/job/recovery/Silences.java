@@ -116,7 +116,7 @@ record Silences(
         return isTurnOfOthers ? PodUids.uids(silent) : probingHalf;
     }
 
-    /** When all pods probe, each is reached from its own half, so none is silent. The first pod's probes show the halves. */
+    /** When all pods probe, each is reached from its own half, so only one pod's probes show the halves. */
     private static Set<String> halfOfFirst(Observation seen, List<PodFact> heard) {
         if (heard.size() <= 2) {
             return Set.of();
