@@ -165,11 +165,11 @@ def test_restart_rule_prevents_wrapping_only_if_jobsets_agent_could_use_it(
 @pytest.mark.parametrize(
     ("labels", "path", "timeout"),
     [
-        (WRAP, "/readyz", 60),
-        ("", "/readyz", 60),
-        ("fusebox.dev/run: plain", "/readyz?awaitGroup=always", 60),
-        ("fusebox.dev/group: serving", "/readyz?awaitGroup=10", 60),
-        ("fusebox.dev/group: serving, fusebox.dev/run: plain", "/readyz?awaitGroup=always", 60),
+        (WRAP, "/readyz", 3600),
+        ("", "/readyz", 3600),
+        ("fusebox.dev/run: plain", "/readyz?awaitGroup=always", 3600),
+        ("fusebox.dev/group: serving", "/readyz?awaitGroup=10", 3600),
+        ("fusebox.dev/group: serving, fusebox.dev/run: plain", "/readyz?awaitGroup=always", 3600),
     ],
 )
 def test_readiness_probe_is_strict_only_where_the_labels_ask_for_it(
