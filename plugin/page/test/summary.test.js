@@ -1,4 +1,4 @@
-// testing/checks/views has the tests with statuses that the real operator has written.
+// Other tests check these views against statuses that the real operator has written.
 
 import { deepStrictEqual as equal } from "node:assert";
 import { test } from "node:test";

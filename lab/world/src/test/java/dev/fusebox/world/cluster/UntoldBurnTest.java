@@ -20,6 +20,8 @@ class UntoldBurnTest {
 
     private final World world = new World(1, 5, UnattendedJob.GRANTS, 100);
     private final Program program = new Program(world, PODS);
+
+    @SuppressWarnings("NullAway.Init") // Each test starts its job first.
     private UnattendedJob job;
 
     @AfterEach
