@@ -76,7 +76,7 @@ final class EndedWitnesses {
      */
     Optional<Long> endNanos(Command command, FenceInput input, Predicate<String> isStored) {
         Collection<PodFact> pods = input.now().pods().all();
-        // A member that has succeeded has left as planned, and nobody misses it. Nor do pods that are enough for an
+        // A member that has succeeded has left as planned, so no pod misses it. Nor do pods that are enough for an
         // epoch
         // of their own, which may have begun without a status write.
         return stored.filter(fence -> fence.epoch() == command.epoch && isStored.test(command.uid()))
