@@ -90,4 +90,20 @@ class KnownStoriesTest {
         assertThat(result.actions()).as(timelines::toString).isEmpty();
         assertThat(result.violations()).as(timelines::toString).isEmpty();
     }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            the halves of an even split take turns         | 200528 | BETTER
+            only a new pod reaches the operator            | 310003 | BETTER
+            a job with few retries lacks room for good     | 310637 | NEITHER_COMPLETES
+            """)
+    void jobIsNotLeftWaiting(String story, int seed, Comparison.Verdict verdict) {
+        Plot plot = Plot.draw(seed);
+        StringBuilder timelines = new StringBuilder(story + ": ");
+
+        Comparison result = Comparison.run(plot, "unattended", timelines::append);
+
+        assertThat(result.verdict()).as(timelines::toString).isEqualTo(verdict);
+        assertThat(result.violations()).as(timelines::toString).isEmpty();
+    }
 }
