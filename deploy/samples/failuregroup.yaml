@@ -42,6 +42,7 @@ spec:
     forceDelete: false                       # of pods on a dead node; docs/guides/repairs.md states the risk
     replace: false                           # for a job or a model server, in place of podAction
     maxSecondsWithoutProgress: 3300          # for which a job that has worked may keep failing, in every mode
+    # unsavedWorkSeconds: 3600               # no default; lets a job that has become slower leave a degraded node
     patienceSeconds: 30                      # for the kubelet to mend a pod first
     nodeAction: None                         # None | Cordon | Taint | RemediationTemplate
     # Goes with nodeAction RemediationTemplate, and with no other:

@@ -652,6 +652,16 @@ spec:
                     maximum: 86400.0
                     minimum: 0.0
                     type: "integer"
+                  unsavedWorkSeconds:
+                    description: "The work that a restart of the job loses, such as\
+                      \ the time between its checkpoints. With replace, a job that\
+                      \ has become slower is interrupted to leave a degraded node\
+                      \ once it has lost more than this and a restart. Under --save-within\
+                      \ it counts as 0. If absent, a pod leaves such a node only at\
+                      \ a restart that happens anyway. 0 to 604800 s."
+                    maximum: 604800.0
+                    minimum: 0.0
+                    type: "integer"
                   windowSeconds:
                     default: 3600
                     description: "The time in which maxActions counts. 1 to 86400\

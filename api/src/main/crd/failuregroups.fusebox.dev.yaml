@@ -652,6 +652,16 @@ spec:
                     maximum: 86400.0
                     minimum: 0.0
                     type: "integer"
+                  unsavedWorkSeconds:
+                    description: "The work that a restart of the job loses, such as\
+                      \ the time between its checkpoints. With replace, a job that\
+                      \ has become slower is interrupted to leave a degraded node\
+                      \ once it has lost more than this and a restart. Under --save-within\
+                      \ it counts as 0. If absent, a pod leaves such a node only at\
+                      \ a restart that happens anyway. 0 to 604800 s."
+                    maximum: 604800.0
+                    minimum: 0.0
+                    type: "integer"
                   windowSeconds:
                     default: 3600
                     description: "The time in which maxActions counts. 1 to 86400\
@@ -1212,6 +1222,107 @@ spec:
                 maximum: 9.007199254740991E15
                 minimum: 0.0
                 type: "integer"
+              pace:
+                description: "How fast the job works, beside its own past. Absent\
+                  \ until it has worked for a while."
+                properties:
+                  leftNodes:
+                    description: "For the operator's next leader: the suspected nodes\
+                      \ that a pod has left, and will not leave again."
+                    items:
+                      properties:
+                        at:
+                          description: "When the pod left it."
+                          maxLength: 40
+                          type: "string"
+                        node:
+                          description: "Its name."
+                          maxLength: 253
+                          type: "string"
+                      type: "object"
+                    maxItems: 16
+                    type: "array"
+                  lostSeconds:
+                    description: "The time that all slowdowns have cost, the present\
+                      \ one included. It is no part of timeLost."
+                    maximum: 9.007199254740991E15
+                    minimum: 0.0
+                    type: "integer"
+                  members:
+                    description: "Number of members. A job of another size begins\
+                      \ with a new usual pace."
+                    maximum: 100000.0
+                    minimum: 0.0
+                    type: "integer"
+                  slowdown:
+                    description: "Present while the job is slower than usual."
+                    properties:
+                      lostSeconds:
+                        description: "The time that it has cost so far."
+                        maximum: 9.007199254740991E15
+                        minimum: 0.0
+                        type: "integer"
+                      microseconds:
+                        description: "How long one unit takes now."
+                        maximum: 9.007199254740991E15
+                        minimum: 0.0
+                        type: "integer"
+                      resumeHash:
+                        description: "Hash of the annotation fusebox.dev/resume. A\
+                          \ new value accepts the present pace."
+                        maxLength: 64
+                        type: "string"
+                      since:
+                        description: "When the pace fell."
+                        maxLength: 40
+                        type: "string"
+                    type: "object"
+                  suspects:
+                    description: "The pods that may slow the job down, the likeliest\
+                      \ first. A degraded link is listed even while the job is not\
+                      \ slower."
+                    items:
+                      properties:
+                        message:
+                          description: "The evidence, as a sentence."
+                          maxLength: 400
+                          type: "string"
+                        node:
+                          description: "Its node."
+                          maxLength: 253
+                          type: "string"
+                        pod:
+                          description: "The pod's name."
+                          maxLength: 253
+                          type: "string"
+                        reason:
+                          description: "DegradedLink, NodeCondition, MoreWork or NewNode.\
+                            \ Only the first two can move the pod."
+                          maxLength: 32
+                          type: "string"
+                        slowsJob:
+                          description: "Whether the job became slower when this began;\
+                            \ absent while that is not known."
+                          type: "boolean"
+                      type: "object"
+                    maxItems: 8
+                    type: "array"
+                  trains:
+                    description: "True if the job makes backward passes, so that a\
+                      \ time without any is an evaluation."
+                    type: "boolean"
+                  unit:
+                    description: "What is counted: Step, or Collective if the job\
+                      \ reports no steps."
+                    maxLength: 32
+                    type: "string"
+                  usualMicroseconds:
+                    description: "How long one unit usually takes; absent while that\
+                      \ is not known."
+                    maximum: 9.007199254740991E15
+                    minimum: 0.0
+                    type: "integer"
+                type: "object"
               problems:
                 description: "What is wrong, most urgent first: present trouble, then\
                   \ gaps in the set-up. At most 16; absent if nothing is."

@@ -58,6 +58,9 @@ public final class FailureGroupStatus {
     @JsonPropertyDescription("How long the job has run, interruptions included. With timeLost, it gives the goodput.")
     public RunTimeStatus runTime;
 
+    @JsonPropertyDescription("How fast the job works, beside its own past. Absent until it has worked for a while.")
+    public PaceStatus pace;
+
     @JsonPropertyDescription(
             "For the operator's next leader: which commands may run, and for how long without contact.")
     public FenceStatus fence;

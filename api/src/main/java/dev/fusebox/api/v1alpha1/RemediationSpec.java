@@ -61,6 +61,14 @@ public final class RemediationSpec {
             + " 604800 s; 3300 if absent.")
     public Integer maxSecondsWithoutProgress;
 
+    @Min(0)
+    @Max(604_800)
+    @JsonPropertyDescription("The work that a restart of the job loses, such as the time between its checkpoints. With"
+            + " replace, a job that has become slower is interrupted to leave a degraded node once it has lost more"
+            + " than this and a restart. Under --save-within it counts as 0. If absent, a pod leaves such a node only"
+            + " at a restart that happens anyway. 0 to 604800 s.")
+    public Integer unsavedWorkSeconds;
+
     @Default("\"None\"")
     @JsonPropertyDescription("The repair of a failed node. RemediationTemplate creates an object from"
             + " remediationTemplate, for a fencing operator. Needs the chart's nodeActions.enabled, except for Taint"

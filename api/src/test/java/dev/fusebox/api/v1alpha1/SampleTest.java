@@ -41,6 +41,8 @@ class SampleTest {
         expected.remove("detection.hang.burnAfterSeconds");
         expected.remove("detection.hang.burnWhenAllWaitAfterSeconds");
         expected.remove("detection.hang.burnWhenLifelessAfterSeconds");
+        // Nor may it interrupt a job for a price that its owner has not stated.
+        expected.remove("remediation.unsavedWorkSeconds");
         assertThat(shown).isEqualTo(expected);
     }
 
