@@ -69,6 +69,7 @@ nav:
   - guides/check.md
   - guides/hangs.md
   - guides/drains.md
+  - guides/slow-jobs.md
   - guides/dashboard.md
   - guides/add-fusebox.md
   - guides/application-checks.md

@@ -47,6 +47,16 @@ record ConditionMetrics(
                         .filter(group -> group.remediation().against().contains(Reason.BUDGET_EXHAUSTED))
                         .forEach(group -> gauge.call(1, namespace(group.key()), name(group.key()))))
                 .register(registry);
+        GaugeWithCallback.builder()
+                .name("fusebox_failuregroup_slowdown_ratio")
+                .help("The time of a job's step, divided by its usual time. Absent unless the job has become slower.")
+                .labelNames("namespace", "group")
+                .callback(gauge -> states.get().stream()
+                        .filter(group -> !group.selected().isEmpty())
+                        .forEach(group -> group.pace()
+                                .ratio()
+                                .ifPresent(ratio -> gauge.call(ratio, namespace(group.key()), name(group.key())))))
+                .register(registry);
     }
 
     private void conditions(GaugeWithCallback.Callback gauge) {

@@ -32,7 +32,8 @@ public final class PaceStatus {
 
     @Min(0)
     @Max(9_007_199_254_740_991L)
-    @JsonPropertyDescription("The time that all slowdowns have cost, the present one included. It is no part of timeLost.")
+    @JsonPropertyDescription(
+            "The time that all slowdowns have cost, the present one included. It is no part of timeLost.")
     public Long lostSeconds;
 
     @Size(max = 8)
@@ -41,7 +42,8 @@ public final class PaceStatus {
     public List<Suspect> suspects;
 
     @Size(max = 16)
-    @JsonPropertyDescription("For the operator's next leader: the suspected nodes that a pod has left, and will not leave again.")
+    @JsonPropertyDescription(
+            "For the operator's next leader: the suspected nodes that a pod has left, and will not leave again.")
     public List<LeftNode> leftNodes;
 
     /** A suspected node that a pod has left. */
@@ -90,7 +92,8 @@ public final class PaceStatus {
         public String node;
 
         @Size(max = 32)
-        @JsonPropertyDescription("DegradedLink, NodeCondition, MoreWork or NewNode. Only the first two can move the pod.")
+        @JsonPropertyDescription(
+                "DegradedLink, NodeCondition, MoreWork or NewNode. Only the first two can move the pod.")
         public String reason;
 
         @Size(max = 400)

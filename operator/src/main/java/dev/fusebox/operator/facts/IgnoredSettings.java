@@ -63,6 +63,7 @@ public record IgnoredSettings(Cause cause, List<String> settings) {
                 progressSeconds != RemediationPolicy.DEFAULT.maxSecondsWithoutProgress(),
                 "maxSecondsWithoutProgress",
                 found);
+        addIf(spec.remediation().unsavedWorkSeconds().isPresent(), "unsavedWorkSeconds", found);
         return found;
     }
 

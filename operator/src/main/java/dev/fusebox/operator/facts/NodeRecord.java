@@ -48,10 +48,19 @@ public record NodeRecord(String boot, List<Entry> entries) {
         /** The node was reopened, because the moved pod had waited for another one, and none came. */
         NO_ROOM,
         /** A job has worked on the node since it was left. */
-        WORKED;
+        WORKED,
+        /** A job was slower on the node, which had a degraded link or a listed condition. */
+        SLOW,
+        /** Since then, a job has found the node's links as good as those of its other nodes. */
+        SOUND_LINKS;
 
+        /** A slow node works, so it does not explain a failure. */
         private boolean speaksAgainstNode() {
-            return this != UNREADY && this != NO_ROOM && this != WORKED;
+            return !Set.of(UNREADY, NO_ROOM, WORKED, SLOW, SOUND_LINKS).contains(this);
+        }
+
+        private boolean awaitsRepair() {
+            return this == LEFT || this == SLOW;
         }
     }
 
@@ -67,7 +76,7 @@ public record NodeRecord(String boot, List<Entry> entries) {
         }
 
         private boolean isRemembered(Instant now) {
-            return now.isBefore(at.plus(what == What.LEFT ? LEFT_MEMORY : FAILURE_MEMORY));
+            return now.isBefore(at.plus(what.awaitsRepair() ? LEFT_MEMORY : FAILURE_MEMORY));
         }
     }
 
@@ -76,7 +85,9 @@ public record NodeRecord(String boot, List<Entry> entries) {
         Instant second = Instant.ofEpochSecond(at.getEpochSecond());
         boolean known = entries.stream()
                 .anyMatch(entry -> entry.at.equals(second) && entry.what == what && entry.group.equals(group));
-        if (known || (what == What.WORKED && leftAndUnproved().isEmpty())) {
+        if (known
+                || (what == What.WORKED && leftAndUnproved().isEmpty())
+                || (what == What.SOUND_LINKS && slow().isEmpty())) {
             return this;
         }
         List<Entry> all = new ArrayList<>(entries);
@@ -85,8 +96,8 @@ public record NodeRecord(String boot, List<Entry> entries) {
         if (all.size() > MAX_ENTRIES) {
             // The failures of a flaky node must not push out the entries on which its avoidance and back-off rest.
             Optional<Entry> oldestFailure = all.subList(2, all.size()).reversed().stream()
-                    .filter(entry ->
-                            !Set.of(What.LEFT, What.NO_ROOM, What.WORKED).contains(entry.what))
+                    .filter(entry -> !Set.of(What.LEFT, What.NO_ROOM, What.WORKED, What.SLOW, What.SOUND_LINKS)
+                            .contains(entry.what))
                     .findFirst();
             all.remove(oldestFailure.orElse(all.getLast()));
         }
@@ -134,10 +145,24 @@ public record NodeRecord(String boot, List<Entry> entries) {
      * Returns the entry of the last move away from the node, unless it was repaired or a job has worked there since.
      */
     public Optional<Entry> leftAndUnproved() {
+        return latestUnless(What.LEFT, What.WORKED);
+    }
+
+    /** Returns the entry of the last job that was slower there, unless the node was repaired or its links are sound. */
+    public Optional<Entry> slow() {
+        return latestUnless(What.SLOW, What.SOUND_LINKS);
+    }
+
+    /** Returns the newest entry for which new pods should avoid the node. */
+    public Optional<Entry> reasonToAvoid() {
+        return Stream.concat(leftAndUnproved().stream(), slow().stream()).max(Comparator.comparing(Entry::at));
+    }
+
+    private Optional<Entry> latestUnless(What what, What disproof) {
         return ofThisBoot()
-                .filter(entry -> entry.what == What.LEFT || entry.what == What.WORKED)
+                .filter(entry -> entry.what == what || entry.what == disproof)
                 .findFirst()
-                .filter(entry -> entry.what == What.LEFT);
+                .filter(entry -> entry.what == what);
     }
 
     /**

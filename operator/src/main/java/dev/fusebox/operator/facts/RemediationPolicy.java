@@ -2,6 +2,7 @@ package dev.fusebox.operator.facts;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Set;
 
 /**
@@ -12,6 +13,7 @@ import java.util.Set;
  * @param forceDelete whether a pod that terminates on a dead node may be deleted by force; never with podAction NONE or MARK_UNREADY
  * @param replace whether the recovery table replaces lost pods and leaves bad nodes, whatever nodeAction says
  * @param maxSecondsWithoutProgress how long a job may keep failing without progress, in every mode
+ * @param unsavedWorkSeconds the work that a restart of the job loses; empty if its owner has not stated it
  * @param patienceSeconds how long the kubelet gets to recover a pod first
  * @param nodeAction the action allowed on a node
  * @param template the {@code RemediationTemplate} to instantiate, {@code apiVersion/kind/name}; empty unless nodeAction
@@ -34,6 +36,7 @@ public record RemediationPolicy(
         boolean forceDelete,
         boolean replace,
         int maxSecondsWithoutProgress,
+        OptionalInt unsavedWorkSeconds,
         int patienceSeconds,
         NodeAction nodeAction,
         String template,
@@ -55,6 +58,7 @@ public record RemediationPolicy(
             false,
             false,
             3_300,
+            OptionalInt.empty(),
             30,
             NodeAction.NONE,
             "",
@@ -96,6 +100,7 @@ public record RemediationPolicy(
                 /* forceDelete= */ false,
                 replace,
                 maxSecondsWithoutProgress,
+                unsavedWorkSeconds,
                 patienceSeconds,
                 nodeAction,
                 template,

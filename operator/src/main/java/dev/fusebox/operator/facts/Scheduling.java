@@ -2,6 +2,7 @@ package dev.fusebox.operator.facts;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -12,6 +13,7 @@ import java.util.Set;
  *     or as an empty text for all taints
  * @param followsPeers whether it must be placed near other pods of its job, as in one rack or node pool
  * @param claims the names of its PersistentVolumeClaims, which outlive it. That of an ephemeral volume does not
+ * @param devices how many it asks for of each extended resource
  * @param createdAt empty if it is unknown
  * @param refusedAt when its kubelet refused to admit it, or failed to start a container; empty if neither happened. For a
  *     container that it cannot create, Kubernetes gives no time, so this is the pod's start
@@ -21,11 +23,12 @@ public record Scheduling(
         Set<String> tolerations,
         boolean followsPeers,
         List<String> claims,
+        Map<String, Long> devices,
         Optional<Instant> createdAt,
         Optional<Instant> refusedAt,
         boolean refusalMayPass) {
     public static final Scheduling PLAIN =
-            new Scheduling(Set.of(), false, List.of(), Optional.empty(), Optional.empty(), false);
+            new Scheduling(Set.of(), false, List.of(), Map.of(), Optional.empty(), Optional.empty(), false);
 
     /** Takes a taint as {@code key=value}. */
     boolean tolerates(String taint) {

@@ -132,8 +132,8 @@ public final class GroupController {
         this.timeline = new RecoveryRecorder(epoch, agentStates, cases, incidents);
         this.formation = new EpochFormation(epoch, agentStates, oldAgents, barrier, nowNanos);
         this.notifier = new AgentNotifier(epoch, agentStates, cases);
-        this.recovery =
-                new RecoveryTracker(epoch, oldAgents, incidents, barrier, fence, this::lastVerdicts, stored.attempts());
+        this.recovery = new RecoveryTracker(
+                epoch, oldAgents, incidents, barrier, fence, this::lastVerdicts, stored.attempts(), stored.pace());
         AvailabilityTracker availability = new AvailabilityTracker(agentStates, stored.degraded(), stored.incidents());
         this.stateBuilder = new GroupStateBuilder(epoch, formation.waiting(), cases, incidents, recovery, availability);
     }
@@ -277,7 +277,8 @@ public final class GroupController {
                         workload,
                         nodes,
                         type.ignored())
-                .forNextLeader(recovery.toStore(fence.toStore(now.pods())), recovery.attempts());
+                .forNextLeader(recovery.toStore(fence.toStore(now.pods())), recovery.attempts())
+                .with(recovery.pace());
     }
 
     private List<MissingMember> lastMissing() {

@@ -6,6 +6,7 @@ import dev.fusebox.operator.facts.PodDiagnosis.Kind;
 import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.health.incident.Incident;
 import dev.fusebox.operator.health.incident.TimeLost;
+import dev.fusebox.operator.health.job.pace.Pace;
 import dev.fusebox.operator.health.job.recovery.Attempts;
 import dev.fusebox.operator.health.model.Availability;
 import dev.fusebox.operator.health.model.Case;
@@ -61,6 +62,7 @@ import java.util.stream.Stream;
  *     failure
  * @param type empty until the group has had a pod
  * @param ignored the settings of the spec that have no effect in this group
+ * @param pace how fast the job works, beside its own past
  */
 public record GroupState(
         String key,
@@ -89,25 +91,31 @@ public record GroupState(
         Attempts attempts,
         Availability availability,
         Optional<GroupType> type,
-        List<IgnoredSettings> ignored) {
+        List<IgnoredSettings> ignored,
+        Pace pace) {
 
     /** Returns a copy with the given report about the application's progress. */
     public GroupState with(ProgressReport known) {
-        return with(known, protection, fence, attempts);
+        return with(known, protection, fence, attempts, pace);
     }
 
     /** Returns a copy with the given forecast of what Fusebox would do after each kind of fault. */
     public GroupState with(Protection forecast) {
-        return with(progress, forecast, fence, attempts);
+        return with(progress, forecast, fence, attempts, pace);
+    }
+
+    /** Returns a copy with the given pace. */
+    public GroupState with(Pace measured) {
+        return with(progress, protection, fence, attempts, measured);
     }
 
     /** Returns a copy with the two records that the status stores for the operator's next leader. */
     GroupState forNextLeader(Optional<StoredFence> toStore, Attempts attempts) {
-        return with(progress, protection, toStore, attempts);
+        return with(progress, protection, toStore, attempts, pace);
     }
 
     private GroupState with(
-            ProgressReport known, Protection forecast, Optional<StoredFence> toStore, Attempts attempts) {
+            ProgressReport known, Protection forecast, Optional<StoredFence> toStore, Attempts attempts, Pace pace) {
         return new GroupState(
                 key,
                 generation,
@@ -135,7 +143,8 @@ public record GroupState(
                 attempts,
                 availability,
                 type,
-                ignored);
+                ignored,
+                pace);
     }
 
     /** Returns all cases that may need a repair: open cases first, then replacements. */

@@ -15,6 +15,7 @@ import dev.fusebox.operator.health.incident.IncidentTracker;
 import dev.fusebox.operator.health.incident.TimeLost;
 import dev.fusebox.operator.health.input.Evaluation;
 import dev.fusebox.operator.health.input.NodeState;
+import dev.fusebox.operator.health.job.pace.Pace;
 import dev.fusebox.operator.health.job.recovery.Attempts;
 import dev.fusebox.operator.health.job.tracking.RecoveryTracker;
 import dev.fusebox.operator.health.model.Availability;
@@ -140,7 +141,8 @@ final class GroupStateBuilder {
                 Attempts.EMPTY,
                 memberAvailability,
                 spec.type(),
-                ignored);
+                ignored,
+                Pace.UNKNOWN);
     }
 
     private static boolean isWhole(Set<String> well, Availability availability, Evaluation now) {

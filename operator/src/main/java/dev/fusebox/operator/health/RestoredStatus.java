@@ -3,6 +3,7 @@ package dev.fusebox.operator.health;
 import dev.fusebox.operator.facts.GroupType;
 import dev.fusebox.operator.health.incident.Incident;
 import dev.fusebox.operator.health.incident.TimeLost;
+import dev.fusebox.operator.health.job.pace.Pace;
 import dev.fusebox.operator.health.job.recovery.Attempts;
 import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.health.model.EpochState;
@@ -27,6 +28,7 @@ import java.util.Optional;
  *     rollout. If so, the group counts as recovering from a failure until all its pods are healthy
  * @param oldAgents whether some pod had an agent older than 0.6.0
  * @param type empty if the group has never had a pod, or release 0.6.0 has written the status
+ * @param pace how fast the job usually works, and whether it is slower
  */
 public record RestoredStatus(
         EpochState life,
@@ -38,8 +40,9 @@ public record RestoredStatus(
         Attempts attempts,
         boolean degraded,
         boolean oldAgents,
-        Optional<GroupType> type) {
-    /** Creates a status that has no type, and in which {@code degraded} and {@code oldAgents} are false. */
+        Optional<GroupType> type,
+        Pace pace) {
+    /** Creates a status that has no type or pace, and in which {@code degraded} and {@code oldAgents} are false. */
     public RestoredStatus(
             EpochState life,
             List<Incident> incidents,
@@ -48,7 +51,7 @@ public record RestoredStatus(
             boolean hasStep,
             Optional<StoredFence> fence,
             Attempts attempts) {
-        this(life, incidents, cases, timeLost, hasStep, fence, attempts, false, false, Optional.empty());
+        this(life, incidents, cases, timeLost, hasStep, fence, attempts, false, false, Optional.empty(), Pace.UNKNOWN);
     }
 
     /** Returns a status that has only an epoch and its state, and no record of any failure. */

@@ -56,6 +56,12 @@ record AgentReports(
                                 .ifPresent(groups::markDirty));
                 message.getIdle().getFirstStepsList().forEach(first -> firstStep(uid, first, nowNanos));
                 message.getIdle().getLastAnswersList().forEach(last -> lastAnswer(uid, last, nowNanos));
+                if (message.getIdle().hasPace()) {
+                    groups.of(uid)
+                            .forEach(group -> group.controller()
+                                    .recovery()
+                                    .paceReported(uid, message.getIdle().getPace()));
+                }
                 if (message.getIdle().hasFailure()) {
                     commandFailed(uid, message.getIdle().getFailure(), nowNanos);
                 }

@@ -12,13 +12,17 @@ import dev.fusebox.proto.v1.FuseState;
 import dev.fusebox.proto.v1.GroupEpoch;
 import dev.fusebox.proto.v1.GroupReport;
 import dev.fusebox.proto.v1.IdleSummary;
+import dev.fusebox.proto.v1.Link;
 import dev.fusebox.proto.v1.MemberReport;
+import dev.fusebox.proto.v1.PaceReport;
 import dev.fusebox.proto.v1.ProgressReport;
 import dev.fusebox.proto.v1.SupervisorReports;
+import dev.fusebox.proto.v1.WorkCount;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.LongStream;
 
 /**
  * Validates every message before it changes any state: lengths, ranges, known values, and no characters that could
@@ -34,6 +38,10 @@ public final class MessageCheck {
     private static final int MAX_LEVEL_MILLI = 300_000;
     private static final long MAX_JSON_INTEGER = (1L << 53) - 1;
     private static final int MAX_HUNG_MEMBERS = 8;
+    private static final int MAX_RANKS_OF_POD = 32;
+    private static final int MAX_RANKS_OF_JOB = 16_384;
+    private static final int MAX_LINKS = 64;
+    private static final int MAX_DEVICE = 64;
     private static final int MAX_SUPERVISORS = 16;
     private static final int MAX_IGNORED_OPTIONS = 500;
     private static final int MAX_LAST_ANSWERS = 64;
@@ -133,6 +141,7 @@ public final class MessageCheck {
                         .or(() -> refusedGroups(message.getIdle().getRefusedGroupsList()))
                         .or(() -> supervisors(message.getIdle().getSupervisors()))
                         .or(() -> contacts(message.getIdle()))
+                        .or(() -> pace(message.getIdle().getPace()))
                         .or(() -> message.getIdle().hasFailure()
                                 ? failure(message.getIdle().getFailure())
                                 : Optional.empty());
@@ -178,6 +187,30 @@ public final class MessageCheck {
                                 && within(report.getGraceMilliseconds(), 0, MAX_GRACE_MILLISECONDS)
                                 && within(report.getFenceMilliseconds(), 0, 2L * MAX_GRACE_MILLISECONDS));
         return inRange ? Optional.empty() : Optional.of("a field of supervisors is out of range");
+    }
+
+    private static Optional<String> pace(PaceReport pace) {
+        List<Link> links = pace.getLinks().getLinksList();
+        boolean inRange = isCount(pace.getSteps())
+                && pace.getRanksCount() <= MAX_RANKS_OF_POD
+                && pace.getRanksList().stream()
+                        .allMatch(rank -> within(rank.getRank(), 0, MAX_RANKS_OF_JOB - 1)
+                                && isCount(rank.getCollectives())
+                                && LongStream.of(
+                                                rank.getSamples(),
+                                                rank.getSamplesOutside(),
+                                                rank.getSamplesInBackward())
+                                        .allMatch(samples -> within(samples, 0, MAX_JSON_INTEGER)))
+                && links.size() <= MAX_LINKS
+                && links.stream()
+                        .allMatch(link -> link.getModel().length() <= MAX_DEVICE
+                                && link.getName().length() <= MAX_DEVICE);
+        return inRange ? Optional.empty() : Optional.of("a field of pace is out of range");
+    }
+
+    private static boolean isCount(WorkCount count) {
+        return within(count.getTotal(), 0, MAX_JSON_INTEGER)
+                && within(count.getAtMilliseconds(), -MAX_JSON_INTEGER, MAX_JSON_INTEGER);
     }
 
     private static Optional<String> refusedGroups(List<String> groups) {

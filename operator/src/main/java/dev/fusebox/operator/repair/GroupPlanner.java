@@ -337,14 +337,19 @@ public final class GroupPlanner {
             views.onRepair();
         }
         if (!result.outcome().isEmpty()) {
-            String note = planned instanceof ReplacementSituation replacement
-                            && replacement.removal().isMove()
-                    ? "Node " + planned.pod().node() + " was closed to new pods: " + planned.why() + "."
-                    : "";
+            String note = planned instanceof ReplacementSituation replacement ? aboutNode(replacement) : "";
             RemediationView.Done last = new RemediationView.Done(
                     uid, incident, planned.action().name(), result.outcome(), now.wall(), note);
             done = Stream.concat(Stream.of(last), done.stream()).limit(MAX_DONE).toList();
         }
+    }
+
+    private static String aboutNode(ReplacementSituation done) {
+        Removal removal = done.removal();
+        String what = removal.isMove() ? " was closed to new pods: " : " was avoided: ";
+        return removal.isMove() || removal.ground().isForPace()
+                ? "Node " + done.pod().node() + what + done.why() + "."
+                : "";
     }
 
     SuspectEvidence suspects() {

@@ -22,8 +22,8 @@ import java.util.stream.Collectors;
 
 /**
  * Keeps the {@linkplain NodeRecord records of nodes} up to date, and decides which nodes are avoided. An avoided node
- * has a PreferNoSchedule taint, so that the scheduler takes it last, because a pod has left it and it is not known to
- * be repaired.
+ * has a PreferNoSchedule taint, so that the scheduler takes it last, because a pod is about to leave it, or has left
+ * it and it is not known to be repaired.
  *
  * <p>Each review works out what all nodes should have, and returns a write for those that differ. Only the events that
  * are not yet written are kept here, so a new leader of the operator loses at most those. Not thread-safe.
@@ -67,8 +67,10 @@ final class NodeRecords {
      * Returns the writes that are due. Those that make no node avoided come first, so that the quota holds in between.
      *
      * @param withdrawals by group, the time from which its entries are wrong, because its program was the cause
+     * @param suspected by node, the group that wants it avoided while a pod leaves it. That needs no record
      */
-    List<Task.WriteRecord> review(ClusterView cluster, Grants grants, Map<String, Instant> withdrawals) {
+    List<Task.WriteRecord> review(
+            ClusterView cluster, Grants grants, Map<String, Instant> withdrawals, Map<String, String> suspected) {
         Moment now = cluster.now();
         if (unwritten.isEmpty()
                 && closed.equals(cluster.bad().marks().keySet())
@@ -86,11 +88,11 @@ final class NodeRecords {
         Map<String, List<Event>> events = unwritten.keySet().stream().collect(Collectors.groupingBy(Event::node));
         Map<NodeFact, NodeRecord> wanted = new LinkedHashMap<>();
         for (NodeFact node : cluster.facts().nodes()) {
-            if (hasTraces(node) || events.containsKey(node.name())) {
+            if (hasTraces(node) || events.containsKey(node.name()) || suspected.containsKey(node.name())) {
                 wanted.put(node, wanted(node, events.getOrDefault(node.name(), List.of()), withdrawals, now.wall()));
             }
         }
-        Map<NodeFact, String> avoided = avoided(wanted, cluster.facts().nodes(), grants);
+        Map<NodeFact, String> avoided = avoided(wanted, suspected, cluster, grants);
         List<Task.WriteRecord> writes = new ArrayList<>();
         wanted.forEach((node, record) -> {
             Optional<String> avoidedFor = Optional.ofNullable(avoided.get(node));
@@ -169,11 +171,15 @@ final class NodeRecords {
      * none.
      */
     private static Map<NodeFact, String> avoided(
-            Map<NodeFact, NodeRecord> records, Collection<NodeFact> all, Grants grants) {
+            Map<NodeFact, NodeRecord> records, Map<String, String> suspected, ClusterView cluster, Grants grants) {
+        Collection<NodeFact> all = cluster.facts().nodes();
         List<Map.Entry<NodeFact, NodeRecord.Entry>> left = records.entrySet().stream()
                 .filter(node -> mayAvoid(node.getKey()))
-                .flatMap(node ->
-                        node.getValue().leftAndUnproved().map(entry -> Map.entry(node.getKey(), entry)).stream())
+                .flatMap(node -> Optional.ofNullable(suspected.get(node.getKey().name()))
+                        .map(group -> new NodeRecord.Entry(cluster.now().wall(), NodeRecord.What.SLOW, group, ""))
+                        .or(node.getValue()::reasonToAvoid)
+                        .map(entry -> Map.entry(node.getKey(), entry))
+                        .stream())
                 .filter(node -> grants.avoidsBadNodes()
                         && (grants.keepsRecordsOf(node.getValue().namespace())
                                 || node.getKey().standing().avoidance() == Avoidance.AVOIDED))

@@ -184,7 +184,7 @@ public final class RepairPlanner {
                         records.add(relapse);
                     }
                 });
-        List<Task.WriteRecord> writes = records.review(view, grants, withdrawals());
+        List<Task.WriteRecord> writes = records.review(view, grants, withdrawals(), suspectedNodes());
         if (running.isPresent() || !now.leading() || awaitsOwnTaint(now)) {
             return Optional.empty();
         }
@@ -216,6 +216,14 @@ public final class RepairPlanner {
                 && policy.mode() == Mode.ENFORCE
                 && policy.pauseRequests().isEmpty()
                 && grants.keepsRecordsOf(spec);
+    }
+
+    private Map<String, String> suspectedNodes() {
+        Map<String, String> byNode = new HashMap<>();
+        groups.forEach((key, group) -> group.recovery().avoided().stream()
+                .filter(_ -> writesRecords(group.spec()))
+                .forEach(node -> byNode.put(node, key)));
+        return byNode;
     }
 
     private Map<String, Instant> withdrawals() {

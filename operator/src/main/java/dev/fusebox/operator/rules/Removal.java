@@ -30,7 +30,9 @@ public record Removal(Ground ground, RemovalId id, List<Reason> obstacles) {
         REFUSED_POD("the node did not admit or start %s"),
         UNHEALTHY_DEVICE("the job restarts, and a device of %s is unhealthy"),
         NODE_CONDITION("the job restarts, and the node of %s has one of the nodeConditions"),
-        NODE_TAINT("the job restarts, and the node of %s is tainted as faulty or for removal");
+        NODE_TAINT("the job restarts, and the node of %s is tainted as faulty or for removal"),
+        DEGRADED_LINK("the job restarts, and %s has a degraded link"),
+        SLOW_NODE("the job has lost more time to the node of %s than a restart costs");
 
         private final String evidence;
 
@@ -46,6 +48,11 @@ public record Removal(Ground ground, RemovalId id, List<Reason> obstacles) {
         /** Returns whether a pod that is lost for this reason is on a node whose kubelet still answers. */
         public boolean isOnLiveNode() {
             return this != SILENT_NODE && this != DELETED_NODE;
+        }
+
+        /** Returns whether the pod leaves a node that works, and is only avoided. */
+        public boolean isForPace() {
+            return this == DEGRADED_LINK || this == SLOW_NODE;
         }
 
         /** Returns the name in metrics and in a node's annotation, such as {@code RepeatedFailure}. */

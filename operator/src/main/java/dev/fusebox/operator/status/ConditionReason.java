@@ -44,6 +44,7 @@ final class ConditionReason {
     static final String INVALID_SPEC = "InvalidSpec";
     static final String UNKNOWN_VALUE = "UnknownValue";
     static final String PROGRESSING = "Progressing";
+    static final String JOB_SLOWER = "JobSlower";
     static final String MEMBER_STRAGGLES = "MemberStraggles";
     static final String MEMBER_HANGS = "MemberHangs";
     static final String LEARNING = "Learning";

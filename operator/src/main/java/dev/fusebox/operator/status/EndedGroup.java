@@ -2,6 +2,7 @@ package dev.fusebox.operator.status;
 
 import dev.fusebox.api.v1alpha1.FailureGroup;
 import dev.fusebox.api.v1alpha1.FailureGroupStatus;
+import dev.fusebox.api.v1alpha1.PaceStatus;
 import dev.fusebox.api.v1alpha1.TimeLostStatus;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import java.time.Instant;
@@ -47,6 +48,9 @@ public final class EndedGroup {
                 .map(EndedGroup::withoutOngoing)
                 .orElse(null);
         status.runTime = RunTimeComposer.runTime(status, newest, now).orElse(null);
+        status.pace = Optional.ofNullable(newest.pace)
+                .map(EndedGroup::withoutSlowdown)
+                .orElse(null);
         status.conditions = List.of(new ConditionBuilder()
                 .withType(ConditionReason.READY)
                 .withStatus("False")
@@ -56,6 +60,15 @@ public final class EndedGroup {
                 .withLastTransitionTime(now.truncatedTo(ChronoUnit.SECONDS).toString())
                 .build());
         return status;
+    }
+
+    private static PaceStatus withoutSlowdown(PaceStatus pace) {
+        PaceStatus sums = new PaceStatus();
+        sums.unit = pace.unit;
+        sums.members = pace.members;
+        sums.usualMicroseconds = pace.usualMicroseconds;
+        sums.lostSeconds = pace.lostSeconds;
+        return sums;
     }
 
     private static TimeLostStatus withoutOngoing(TimeLostStatus lost) {

@@ -143,14 +143,20 @@ public final class EventComposer {
         }
         began(old, after, ConditionReason.LINKS_HEALTHY, c -> c.getStatus().equals("False"))
                 .ifPresent(c -> events.add(new GroupEvent(true, "LinkDegraded", c.getMessage())));
-        for (String reason : List.of(ConditionReason.MEMBER_HANGS, ConditionReason.MEMBER_STRAGGLES)) {
-            began(
-                            old,
-                            after,
-                            ConditionReason.APPLICATION_PROGRESSING,
-                            c -> c.getReason().equals(reason))
-                    .ifPresent(c -> events.add(new GroupEvent(true, reason, c.getMessage())));
-        }
+        began(
+                        old,
+                        after,
+                        ConditionReason.APPLICATION_PROGRESSING,
+                        c -> c.getReason().equals(ConditionReason.MEMBER_HANGS))
+                .ifPresent(c -> events.add(new GroupEvent(true, c.getReason(), c.getMessage())));
+        // The condition loses its reason in each pause and restart, so the pace itself is compared. When a suspect's
+        // pod
+        // has left, the job counts as slower for some more minutes, and that is no news.
+        Optional<String> known = SlowdownText.of(old.pace).map(SlowdownText::reason);
+        SlowdownText.of(after.pace)
+                .filter(text -> known.stream().allMatch(ConditionReason.JOB_SLOWER::equals)
+                        && !known.equals(Optional.of(text.reason())))
+                .ifPresent(text -> events.add(new GroupEvent(true, text.reason(), text.message())));
         began(old, after, ConditionReason.STORM_ACTIVE, c -> c.getStatus().equals("True"))
                 .ifPresent(c -> events.add(new GroupEvent(true, "StormStarted", c.getMessage())));
         began(old, after, ConditionReason.REMEDIATION_ALLOWED, EventComposer::spent)

@@ -45,8 +45,10 @@ record Headlines(GroupState state, List<IncidentStatus> incidents) {
     private Optional<String> ofProgress(Problem problem) {
         List<String> hung = ProgressComposer.hungPods(state);
         String subject = ProgressComposer.subject(state);
-        if (problem.reason().equals(ConditionReason.MEMBER_STRAGGLES)) {
-            return Optional.empty();
+        Optional<SlowdownText> slower =
+                SlowdownText.of(state.pace()).filter(text -> text.reason().equals(problem.reason()));
+        if (slower.isPresent()) {
+            return slower.map(SlowdownText::headline);
         }
         if (!problem.isError()) {
             return Optional.of(subject + " pauses for unusually long, and no member is named.");

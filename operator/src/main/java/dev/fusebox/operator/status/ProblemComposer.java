@@ -61,7 +61,8 @@ final class ProblemComposer {
         return switch (condition.reason()) {
             case ConditionReason.MEMBER_HANGS, ConditionReason.NO_MEMBER_NAMED ->
                 Optional.of(Problem.of(condition, ProgressTracker.showsHang(state.progress()), ""));
-            case ConditionReason.MEMBER_STRAGGLES -> Optional.of(Problem.of(condition, false, ""));
+            case ConditionReason.JOB_SLOWER, ConditionReason.MEMBER_STRAGGLES ->
+                Optional.of(Problem.of(condition, false, ""));
             default -> Optional.empty();
         };
     }

@@ -32,12 +32,8 @@ final class ProgressComposer {
         String advice = advice(state);
         return switch (report.getState()) {
             case PROGRESSING ->
-                name(state, report.getStraggler())
-                        .map(name -> ConditionDraft.yes(
-                                type,
-                                ConditionReason.MEMBER_STRAGGLES,
-                                subject + " progresses, but the others often wait for " + name
-                                        + ". Check that pod and its node."))
+                SlowdownText.of(state.pace())
+                        .map(slower -> ConditionDraft.yes(type, slower.reason(), slower.message()))
                         .orElseGet(() -> ConditionDraft.yes(
                                 type,
                                 ConditionReason.PROGRESSING,

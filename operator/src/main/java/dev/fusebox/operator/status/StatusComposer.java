@@ -63,6 +63,7 @@ public final class StatusComposer {
         status.timeLost = TimeLostComposer.timeLost(state.timeLost()).orElse(null);
         status.runTime = RunTimeComposer.runTime(status, before.orElseGet(FailureGroupStatus::new), now)
                 .orElse(null);
+        status.pace = StoredPace.compose(state.pace()).orElse(null);
         status.fence = state.fence().map(StatusComposer::fence).orElse(null);
         status.recovery = StoredAttempts.compose(state.attempts()).orElse(null);
         status.suspects = SuspectComposer.suspects(state);
@@ -136,6 +137,7 @@ public final class StatusComposer {
         summary.hang = stored.hang;
         summary.timeLost = stored.timeLost;
         summary.runTime = stored.runTime;
+        summary.pace = stored.pace;
         summary.fence = stored.fence;
         summary.recovery = stored.recovery;
         summary.suspects = stored.suspects;

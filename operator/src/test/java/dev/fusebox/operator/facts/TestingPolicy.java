@@ -4,6 +4,7 @@ import dev.fusebox.operator.facts.RemediationPolicy.Mode;
 import dev.fusebox.operator.facts.RemediationPolicy.NodeAction;
 import dev.fusebox.operator.facts.RemediationPolicy.PodAction;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Set;
 
 /** What a new group's owner allows, but for what a test says otherwise. */
@@ -18,6 +19,7 @@ public final class TestingPolicy {
     private boolean forceDelete;
     private boolean replace;
     private int maxSecondsWithoutProgress = RemediationPolicy.DEFAULT.maxSecondsWithoutProgress();
+    private OptionalInt unsavedWorkSeconds = OptionalInt.empty();
     private Unattended unattended = Unattended.NOT_ASKED;
     private boolean actOnPeersOnly;
     private int maxActions = RemediationPolicy.DEFAULT.maxActions();
@@ -41,6 +43,11 @@ public final class TestingPolicy {
 
     public TestingPolicy replace() {
         replace = true;
+        return this;
+    }
+
+    public TestingPolicy unsavedWorkSeconds(int seconds) {
+        unsavedWorkSeconds = OptionalInt.of(seconds);
         return this;
     }
 
@@ -117,6 +124,7 @@ public final class TestingPolicy {
                 forceDelete,
                 replace,
                 maxSecondsWithoutProgress,
+                unsavedWorkSeconds,
                 patienceSeconds,
                 nodeAction,
                 template,

@@ -58,6 +58,11 @@ public final class TestingSpec {
         return this;
     }
 
+    public TestingSpec resumed(String token) {
+        resume = token;
+        return this;
+    }
+
     /** Reform is Manual, and the annotation has that value. */
     public TestingSpec manual(String token) {
         reformsAutomatically = false;

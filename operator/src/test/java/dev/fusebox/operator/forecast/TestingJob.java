@@ -27,6 +27,7 @@ import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.incident.TimeLost;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.ClusterFacts;
+import dev.fusebox.operator.health.job.pace.Pace;
 import dev.fusebox.operator.health.job.recovery.Attempts;
 import dev.fusebox.operator.health.model.Availability;
 import dev.fusebox.operator.health.model.Fuse;
@@ -220,7 +221,8 @@ final class TestingJob {
                 Attempts.EMPTY,
                 Availability.FULL,
                 group.type(),
-                List.of());
+                List.of(),
+                Pace.UNKNOWN);
         return tracker.update(group, state, new Surroundings(facts, agents, grants, forbidden, gaps, budgets));
     }
 

@@ -11,6 +11,7 @@ import dev.fusebox.operator.facts.Rerun;
 import dev.fusebox.operator.facts.TestingPod;
 import dev.fusebox.operator.facts.TestingSpec;
 import dev.fusebox.operator.health.incident.TimeLost;
+import dev.fusebox.operator.health.job.pace.Pace;
 import dev.fusebox.operator.health.job.recovery.Attempts;
 import dev.fusebox.operator.health.model.RemediationView.Stall;
 import dev.fusebox.operator.rules.Startup;
@@ -301,7 +302,8 @@ class AvailabilityTest {
                 Attempts.EMPTY,
                 true,
                 false,
-                Optional.empty());
+                Optional.empty(),
+                Pace.UNKNOWN);
         cluster.controller = new GroupController(VirtualCluster.SPEC, stored, cluster.agentStates, cluster.nowNanos);
         cluster.run(MINUTE);
         cluster.controller.wanted(OptionalInt.of(3));

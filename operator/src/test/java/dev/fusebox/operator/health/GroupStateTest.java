@@ -3,6 +3,7 @@ package dev.fusebox.operator.health;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.health.incident.TimeLost;
+import dev.fusebox.operator.health.job.pace.Pace;
 import dev.fusebox.operator.health.job.recovery.Attempts;
 import dev.fusebox.operator.health.model.Availability;
 import dev.fusebox.operator.health.model.Case;
@@ -137,6 +138,7 @@ class GroupStateTest {
                 Attempts.EMPTY,
                 Availability.FULL,
                 Optional.empty(),
-                List.of());
+                List.of(),
+                Pace.UNKNOWN);
     }
 }

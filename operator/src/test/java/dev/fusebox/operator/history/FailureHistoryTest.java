@@ -10,6 +10,7 @@ import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.RestoredStatus;
 import dev.fusebox.operator.health.incident.Incident;
 import dev.fusebox.operator.health.incident.TimeLost;
+import dev.fusebox.operator.health.job.pace.Pace;
 import dev.fusebox.operator.health.job.recovery.Attempts;
 import dev.fusebox.operator.health.model.Availability;
 import dev.fusebox.operator.health.model.Fuse;
@@ -258,6 +259,7 @@ class FailureHistoryTest {
                 Attempts.EMPTY,
                 Availability.FULL,
                 Optional.empty(),
-                List.of());
+                List.of(),
+                Pace.UNKNOWN);
     }
 }

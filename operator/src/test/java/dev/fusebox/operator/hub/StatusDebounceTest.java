@@ -9,6 +9,7 @@ import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.StoredIncidents;
 import dev.fusebox.operator.health.incident.Incident;
 import dev.fusebox.operator.health.incident.TimeLost;
+import dev.fusebox.operator.health.job.pace.Pace;
 import dev.fusebox.operator.health.job.recovery.Attempts;
 import dev.fusebox.operator.health.model.Availability;
 import dev.fusebox.operator.health.model.Case;
@@ -84,7 +85,8 @@ class StatusDebounceTest {
                 Attempts.EMPTY,
                 Availability.FULL,
                 Optional.empty(),
-                List.of());
+                List.of(),
+                Pace.UNKNOWN);
     }
 
     /** Returns an intact group in which a member has just been replaced. */

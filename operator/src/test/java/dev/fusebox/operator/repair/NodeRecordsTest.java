@@ -33,9 +33,10 @@ class NodeRecordsTest {
     private final NodeRecords records = new NodeRecords();
     private Grants grants = GRANTS;
     private Map<String, Instant> withdrawals = Map.of();
+    private Map<String, String> suspected = Map.of();
 
     private List<Task.WriteRecord> review() {
-        return records.review(nodes.view(grants), grants, withdrawals);
+        return records.review(nodes.view(grants), grants, withdrawals, suspected);
     }
 
     /** Does the writes that are due after the rest between two reviews, and checks that they leave no further one. */
@@ -73,7 +74,7 @@ class NodeRecordsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"CRASH, 1, false", "LEFT, 14, true"})
+    @CsvSource({"CRASH, 1, false", "LEFT, 14, true", "SLOW, 14, true"})
     void recordAndTaintAreRemovedWhenTheRecordExpires(What what, int days, boolean avoided) {
         happens("n0", what, GROUP);
         nodes.pass(Duration.ofDays(days).minus(REST.multipliedBy(3)));
@@ -96,6 +97,30 @@ class NodeRecordsTest {
         write();
 
         assertThat(nodes.avoided()).isEmpty();
+    }
+
+    @Test
+    void slowNodeIsAvoidedUntilItsLinksAreSoundOrItBootsWhateverWorksThere() {
+        List.of("n0", "n1").forEach(node -> happens(node, What.SLOW, GROUP));
+        happens("n0", What.WORKED, "ml/train");
+        assertThat(nodes.avoided()).containsExactly("n0", "n1");
+
+        happens("n0", What.SOUND_LINKS, "ml/train");
+        nodes.setStatus("n1", "True", "second");
+        write();
+        assertThat(nodes.avoided()).isEmpty();
+    }
+
+    @Test
+    void nodeThatAPodIsToLeaveIsAvoidedWithoutARecordAndOnlyMeanwhile() {
+        suspected = Map.of("n0", GROUP);
+        write();
+        assertThat(nodes.avoided()).containsExactly("n0");
+        assertThat(nodes.recordOf("n0")).isEmpty();
+
+        suspected = Map.of();
+        write();
+        assertHasNoTrace("n0");
     }
 
     @Test

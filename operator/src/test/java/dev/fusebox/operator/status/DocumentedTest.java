@@ -49,6 +49,7 @@ class DocumentedTest {
             "InvalidSpec",
             "UnknownValue",
             "MemberHangs",
+            "JobSlower",
             "MemberStraggles",
             "ReporterQuarantined");
 

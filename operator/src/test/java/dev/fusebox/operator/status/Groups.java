@@ -10,6 +10,7 @@ import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.StoredIncidents;
 import dev.fusebox.operator.health.incident.Incident;
 import dev.fusebox.operator.health.incident.TimeLost;
+import dev.fusebox.operator.health.job.pace.Pace;
 import dev.fusebox.operator.health.job.recovery.Attempts;
 import dev.fusebox.operator.health.model.Availability;
 import dev.fusebox.operator.health.model.Case;
@@ -82,7 +83,8 @@ final class Groups {
                 Attempts.EMPTY,
                 Availability.FULL,
                 Optional.empty(),
-                List.of());
+                List.of(),
+                Pace.UNKNOWN);
     }
 
     /** In that epoch, which burnt because of a. */
@@ -146,7 +148,8 @@ final class Groups {
                 Attempts.EMPTY,
                 Availability.FULL,
                 Optional.empty(),
-                List.of());
+                List.of(),
+                Pace.UNKNOWN);
     }
 
     /** Returns an intact group in which only the agent of a reaches the operator, and with these starting pods. */
@@ -178,7 +181,8 @@ final class Groups {
                 Attempts.EMPTY,
                 new Availability(startups, OptionalInt.of(2), false, 0, 2, Set.of()),
                 Optional.empty(),
-                List.of());
+                List.of(),
+                Pace.UNKNOWN);
     }
 
     /** Returns a group that member a burnt in epoch 1, with the case still open. */

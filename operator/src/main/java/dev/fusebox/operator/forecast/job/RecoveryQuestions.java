@@ -53,6 +53,7 @@ public record RecoveryQuestions(PodFact pod) {
                 Optional.empty(),
                 List.of(new Site(pod, node, false, false, 2)),
                 List.of(),
+                Optional.empty(),
                 false,
                 false,
                 0,

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.LongPredicate;
 
 /**
@@ -101,6 +102,11 @@ public final class TimeLostTracker {
 
     public boolean isInterrupted() {
         return lost.ongoing().isPresent();
+    }
+
+    /** Returns how long the latest interruption has lasted; empty until one has ended. */
+    public OptionalLong lastSeconds() {
+        return lost.interruptions() > 0 ? OptionalLong.of(lost.lastSeconds()) : OptionalLong.empty();
     }
 
     /** Returns the start of the ongoing interruption, if watched ranks or traffic will end it. */

@@ -8,7 +8,9 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -77,9 +79,18 @@ final class DeviceContainers {
         ResourceRequirements resources = container.getResources();
         return resources != null
                 && (!resources.getClaims().isEmpty()
-                        || Stream.of(resources.getLimits(), resources.getRequests())
-                                .flatMap(amounts -> amounts.entrySet().stream())
-                                .anyMatch(amount -> isExtended(amount.getKey()) && !isZero(amount.getValue())));
+                        || !devices(Stream.of(resources.getLimits(), resources.getRequests()))
+                                .isEmpty());
+    }
+
+    /** Returns the sum of each extended resource in those amounts. */
+    static Map<String, Long> devices(Stream<Map<String, Quantity>> amounts) {
+        return amounts.flatMap(some -> some.entrySet().stream())
+                .filter(amount -> isExtended(amount.getKey()) && !isZero(amount.getValue()))
+                .collect(Collectors.toUnmodifiableMap(
+                        amount -> amount.getKey().intern(),
+                        amount -> amount.getValue().getNumericalAmount().longValue(),
+                        Long::sum));
     }
 
     /** Kubernetes calls a resource extended if its name has a domain other than its own. */

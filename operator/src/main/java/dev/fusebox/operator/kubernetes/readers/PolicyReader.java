@@ -6,6 +6,7 @@ import dev.fusebox.operator.facts.RemediationPolicy;
 import dev.fusebox.operator.facts.Unattended;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -35,6 +36,7 @@ final class PolicyReader {
                 given(spec.forceDelete, standard.forceDelete()),
                 given(spec.replace, standard.replace()),
                 given(spec.maxSecondsWithoutProgress, standard.maxSecondsWithoutProgress()),
+                spec.unsavedWorkSeconds == null ? OptionalInt.empty() : OptionalInt.of(spec.unsavedWorkSeconds),
                 given(spec.patienceSeconds, standard.patienceSeconds()),
                 named(spec.nodeAction, standard.nodeAction()),
                 template(spec.remediationTemplate),

@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodStatus;
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.Toleration;
 import java.time.Instant;
 import java.util.Optional;
@@ -66,6 +67,9 @@ final class SchedulingReader {
                         .flatMap(volume -> Stream.ofNullable(volume.getPersistentVolumeClaim()))
                         .flatMap(claim -> Stream.ofNullable(claim.getClaimName()))
                         .toList(),
+                DeviceContainers.devices(pod.getSpec().getContainers().stream()
+                        .flatMap(container -> Stream.ofNullable(container.getResources()))
+                        .map(ResourceRequirements::getLimits)),
                 Optional.ofNullable(pod.getMetadata().getCreationTimestamp()).flatMap(ContainersReader::instant),
                 refused.or(() -> notCreated),
                 refused.isEmpty() && notCreated.isPresent());

@@ -41,6 +41,7 @@ final class StandingReader {
         }
         return new NodeStanding(
                 pool(node).intern(),
+                DeviceContainers.devices(Stream.ofNullable(node.getStatus()).map(NodeStatus::getCapacity)),
                 taints.stream()
                         .filter(taint ->
                                 "NoSchedule".equals(taint.getEffect()) && !NodeFact.TAINT.equals(taint.getKey()))

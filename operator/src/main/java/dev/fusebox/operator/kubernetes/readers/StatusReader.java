@@ -10,6 +10,7 @@ import dev.fusebox.operator.health.RestoredStatus;
 import dev.fusebox.operator.health.incident.Incident;
 import dev.fusebox.operator.health.incident.IncidentDetails;
 import dev.fusebox.operator.health.incident.TimeLost;
+import dev.fusebox.operator.health.job.pace.Pace;
 import dev.fusebox.operator.health.job.recovery.Attempts;
 import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.health.model.EpochState;
@@ -18,6 +19,7 @@ import dev.fusebox.operator.health.model.StoredFence;
 import dev.fusebox.operator.health.model.Vote;
 import dev.fusebox.operator.status.StatusComposer;
 import dev.fusebox.operator.status.StoredAttempts;
+import dev.fusebox.operator.status.StoredPace;
 import dev.fusebox.proto.ReleasedPhrases;
 import dev.fusebox.proto.v1.CommandError;
 import dev.fusebox.proto.v1.FirstError;
@@ -55,7 +57,10 @@ public final class StatusReader {
                         .orElse(Attempts.EMPTY),
                 StatusComposer.isDegraded(status),
                 status.filter(StatusComposer::tellsOfOldAgents).isPresent(),
-                status.map(s -> s.type).flatMap(GroupType::named));
+                status.map(s -> s.type).flatMap(GroupType::named),
+                status.map(s -> s.pace)
+                        .map(stored -> StoredPace.read(stored, StatusReader::instant))
+                        .orElse(Pace.UNKNOWN));
     }
 
     private static StoredFence fence(FenceStatus stored) {

@@ -6,6 +6,7 @@ import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.facts.TestingPod;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.incident.TimeLost;
+import dev.fusebox.operator.health.job.pace.Pace;
 import dev.fusebox.operator.health.job.recovery.Attempts;
 import dev.fusebox.operator.health.model.AgentPush;
 import dev.fusebox.operator.health.model.Availability;
@@ -80,7 +81,8 @@ class ProbeAssignmentsTest {
                 Attempts.EMPTY,
                 Availability.FULL,
                 Optional.empty(),
-                List.of());
+                List.of(),
+                Pace.UNKNOWN);
     }
 
     private List<String> due(Set<String> attached, GroupState... groups) {

@@ -8,6 +8,7 @@ import dev.fusebox.operator.facts.NodeRecord;
 import dev.fusebox.operator.facts.NodeStanding;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,7 +39,7 @@ class NodeReaderTest {
                         false,
                         false,
                         "",
-                        new NodeStanding(":", Set.of(), NodeRecord.EMPTY, true, NodeStanding.Avoidance.NONE),
+                        new NodeStanding(":", Map.of(), Set.of(), NodeRecord.EMPTY, true, NodeStanding.Avoidance.NONE),
                         Set.of("Ready=True"),
                         NodeFact.Closure.NONE));
     }

@@ -46,8 +46,8 @@ class ReplicaTurnsTest {
         return new TestingPod(uid)
                 .labels(Map.of("app", "another replica"))
                 .owner(new Owner("leaderworkerset.x-k8s.io/v1", "LeaderWorkerSet", server, uid))
-                .scheduling(
-                        new Scheduling(Set.of(), false, List.of(), Optional.of(Instant.EPOCH), Optional.empty(), false))
+                .scheduling(new Scheduling(
+                        Set.of(), false, List.of(), Map.of(), Optional.of(Instant.EPOCH), Optional.empty(), false))
                 .command(CommandFact.PLAIN.with(RunRules.ofRecreatedPod(Placement.FREE)));
     }
 

@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -16,13 +17,15 @@ import java.util.stream.Stream;
  *
  * @param forFailure the replacement that a failure of the program calls for, which the next epoch waits for
  * @param forStuckJob the replacements of pods that stopped answering or cannot end (lost pods), and of those whose
- *     program shows no sign of life after a restart. They go on during a hand-over too
+ *     program shows no sign of life after a restart. They go on during a hand-over too. A pod that slows a working job
+ *     is among them
  * @param commands by pod UID, the order for a command that waits for an epoch: to exit, to run as it would without
  *     Fusebox, or to keep waiting
  * @param epochWaitsFor what has to happen before the next epoch begins, as a clause for the status
  * @param probers by the UID of each pod that may be lost, the other pods that are to test whether they can reach it
  * @param releases the nodes that were tainted to move a pod away, and whose taint is to be lifted early
  * @param notes what belongs in the records of nodes
+ * @param avoided the suspected nodes that a pod is to leave or has just left, and that the scheduler shall take last
  * @param withdrawnSince from when the job's entries in those records are wrong, because its program was the cause
  * @param strongest the most disruptive of the replacements and hand-overs that are due now, which the status names
  * @param matches the rows that have matched, for the operator's log
@@ -35,6 +38,7 @@ public record Actions(
         Map<String, List<String>> probers,
         List<NodeRelease> releases,
         List<NodeNote> notes,
+        Set<String> avoided,
         Optional<Instant> withdrawnSince,
         List<HealthEvent> events,
         Optional<Remedy> strongest,
@@ -48,6 +52,7 @@ public record Actions(
             Map.of(),
             List.of(),
             List.of(),
+            Set.of(),
             Optional.empty(),
             List.of(),
             Optional.empty(),

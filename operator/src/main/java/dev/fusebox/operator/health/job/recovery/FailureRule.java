@@ -4,6 +4,8 @@ import dev.fusebox.operator.facts.NewPodRules.Placement;
 import dev.fusebox.operator.facts.RemediationPolicy;
 import dev.fusebox.operator.facts.RunRules;
 import dev.fusebox.operator.facts.WrappedCommand;
+import dev.fusebox.operator.rules.Removal.Ground;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -239,6 +241,24 @@ enum FailureRule implements Rule<JobFailure, Remedy> {
                     && failure.patience().waits()
                     && failure.now().isBefore(failure.patience().pauseEnd());
             return matches ? Optional.of(new Remedy.Pause(this)) : Optional.empty();
+        }
+    },
+
+    /**
+     * When the job restarts anyway, a pod with a degraded link leaves its node, even if the job was not slower. That
+     * costs only a new pod, and a job that has had the link from its start knows no better pace.
+     */
+    DEGRADED_LINK {
+        @Override
+        public Optional<Remedy> match(JobFailure failure) {
+            return failure.degraded()
+                    .map(pod -> Replacement.of(
+                            this,
+                            Rung.NEW_POD,
+                            pod,
+                            Ground.DEGRADED_LINK,
+                            failure.attempt().epoch(),
+                            List.of()));
         }
     },
 

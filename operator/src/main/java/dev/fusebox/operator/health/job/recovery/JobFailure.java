@@ -3,6 +3,7 @@ package dev.fusebox.operator.health.job.recovery;
 import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.facts.RemediationPolicy;
 import dev.fusebox.operator.health.input.NodeState;
+import dev.fusebox.operator.health.job.pace.Departures;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,7 @@ import java.util.stream.Stream;
  * @param suspects the pods whose nodes the failure points to. There are none once the failure has led to more than a
  *     restart of the commands, or the program has shown to be the cause
  * @param members the epoch's pods that are still there, on nodes that answer
+ * @param degraded the pod that may leave its node for a degraded link
  * @param requested whether the program has asked for the restart
  * @param oldAgents whether some pod has an agent older than 0.6.0
  * @param userLimit the number of failures that the user allows with {@code --restarts} or {@code --give-up-after}; 0 if
@@ -35,6 +37,7 @@ public record JobFailure(
         Optional<Culprit> culprit,
         List<Site> suspects,
         List<Site> members,
+        Optional<PodFact> degraded,
         boolean requested,
         boolean oldAgents,
         int userLimit,
@@ -69,6 +72,7 @@ public record JobFailure(
                                                 && seen.nodes().state(pod.node()) == NodeState.READY),
                                 seen,
                                 state),
+                        SlowJobRule.leaving(seen).map(Departures.Candidate::pod),
                         seen.failure().requested(),
                         seen.agents().anyIsOld(),
                         seen.commands().userLimit(),

@@ -52,4 +52,21 @@ final class NodeNotes {
                 .map(pod -> new Actions.NodeNote(
                         pod.node(), seen.wall().truncatedTo(ChronoUnit.MINUTES), NodeRecord.What.WORKED));
     }
+
+    /**
+     * Returns a note for each node on which the job was slower, and for each such node whose links are sound again. A
+     * slow node works, so work proves nothing there. Each is given once.
+     */
+    static Stream<Actions.NodeNote> ofPace(Observation seen) {
+        Stream<String> mended = seen.departures().sound().stream()
+                .filter(name -> seen.nodes()
+                        .named(name)
+                        .filter(node -> node.record().slow().isPresent()
+                                && !seen.spec().remediation().namesFaultOf(node))
+                        .isPresent());
+        return Stream.concat(
+                seen.departures().slow().stream()
+                        .map(node -> new Actions.NodeNote(node, seen.wall(), NodeRecord.What.SLOW)),
+                mended.map(node -> new Actions.NodeNote(node, seen.wall(), NodeRecord.What.SOUND_LINKS)));
+    }
 }

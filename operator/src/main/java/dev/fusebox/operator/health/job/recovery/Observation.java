@@ -6,6 +6,7 @@ import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.health.epoch.GroupPhase;
 import dev.fusebox.operator.health.input.GroupPods;
 import dev.fusebox.operator.health.job.barrier.Fence;
+import dev.fusebox.operator.health.job.pace.Departures;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.rules.RepairHistory;
 import java.time.Instant;
@@ -22,6 +23,7 @@ import java.util.stream.Stream;
  * @param leading whether this replica of the operator holds the leader's Lease
  * @param agents what the agents have reported
  * @param repairs what has become of the evictions and taints that the table has ordered
+ * @param departures what the job's pace means for its nodes
  */
 public record Observation(
         long nowNanos,
@@ -34,7 +36,8 @@ public record Observation(
         Nodes nodes,
         Barrier barrier,
         FailureReport failure,
-        RepairResults repairs) {
+        RepairResults repairs,
+        Departures departures) {
 
     /**
      * The group's current epoch, and its fuse.

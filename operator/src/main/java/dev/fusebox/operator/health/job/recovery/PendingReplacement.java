@@ -47,6 +47,7 @@ record PendingReplacement(Optional<Replacement> order, Stopwatch waited, Set<Run
 
     /** Returns what the job's restart waits for, as a clause for the status. */
     Optional<String> awaited() {
-        return order.map(due -> due.rung().awaited);
+        return order.map(
+                due -> due.removal().ground().isForPace() ? "a pod to leave its degraded node" : due.rung().awaited);
     }
 }

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -22,12 +23,13 @@ import java.util.stream.Stream;
  * rules (rows), which docs/reference/recovery.md lists in the same order.
  *
  * <p>A job's remedies ({@linkplain Rung rungs}) are a restart of the commands, a new pod, a new pod on another node,
- * and a hand-over. Each decision asks seven sections, each an enum whose constants are its rows:
+ * and a hand-over. Each decision asks eight sections, each an enum whose constants are its rows:
  *
  * <ol> <li>{@link ObstacleRule}: can the group begin an epoch at all? <li>{@link LostPodRule}: does the job wait for a
  * pod that will not come back? <li>{@link StuckJobRule}: has an earlier restart or replacement left the job stuck?
  * <li>{@link WaitRule}: have the commands waited too long for their restart? <li>{@link MoveRule}: if they have not,
  * must a pod leave its node? <li>{@link FailureRule}: what else does the program's last failure call for?
+ * <li>{@link SlowJobRule}: is a job that works worth an interruption?
  * <li>{@link TaintRule}: should the taint be lifted from a node that a pod was moved away from? </ol>
  *
  * <p>If no row matches, the commands restart as soon as enough pods are ready. The table never shortens the wait for
@@ -54,6 +56,7 @@ public record RecoveryTable(Set<Rule<?, ?>> rows) {
                     StuckJobRule.values(),
                     WaitRule.values(),
                     FOR_FAILURE.toArray(Rule<?, ?>[]::new),
+                    SlowJobRule.values(),
                     TaintRule.values())
             .flatMap(Stream::of)
             .toList();
@@ -173,7 +176,7 @@ public record RecoveryTable(Set<Rule<?, ?>> rows) {
     }
 
     /**
-     * Returns the orders to replace pods that come from {@link StuckJobRule} and {@link LostPodRule}. When a pod has
+     * Returns the orders to replace pods that come from {@link SlowJobRule}, {@link StuckJobRule} and {@link LostPodRule}. When a pod has
      * two orders, the repair planner follows the last. So the orders for lost pods come last, because only they can
      * delete a pod by force.
      */
@@ -181,9 +184,11 @@ public record RecoveryTable(Set<Rule<?, ?>> rows) {
         if (!job.seen().mayReplacePods()) {
             return List.of();
         }
-        return Stream.concat(
+        return Stream.of(
+                        matches(SlowJobRule.values(), job.seen()),
                         matches(StuckJobRule.values(), job).flatMap(List::stream),
                         job.lost().stream().map(RecoveryTable::unlessItEndsWorkload))
+                .flatMap(Function.identity())
                 .toList();
     }
 
@@ -303,7 +308,12 @@ public record RecoveryTable(Set<Rule<?, ?>> rows) {
                         .or(() -> remedy.flatMap(RecoveryTable::awaited)),
                 next.lostPods().silences().probers(),
                 releases,
-                runsLong ? NodeNotes.ofLongRun(seen).toList() : onNodes.failures,
+                Stream.concat(runsLong ? NodeNotes.ofLongRun(seen) : onNodes.failures.stream(), NodeNotes.ofPace(seen))
+                        .toList(),
+                Stream.concat(
+                                SlowJobRule.next(seen).map(one -> one.pod().node()).stream(),
+                                seen.departures().left().stream())
+                        .collect(Collectors.toSet()),
                 runsLong ? Optional.empty() : next.attempts().programAtFaultSince(),
                 events,
                 due.stream().filter(one -> one.rung() != Rung.RESTART).max(Comparator.comparing(Remedy::rung)),

@@ -1,6 +1,5 @@
 package dev.fusebox.operator.health.job.recovery;
 
-import dev.fusebox.operator.facts.NewPodRules.Placement;
 import dev.fusebox.operator.facts.NodeFact;
 import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.facts.RemediationPolicy;
@@ -32,9 +31,8 @@ public record Site(PodFact pod, NodeFact node, boolean hasListedCondition, boole
                 && seen.nodes().all().stream().anyMatch(other -> other.takesPods() && !policy.namesFaultOf(other));
     }
 
-    /** Returns whether the workload survives the pod's eviction, and its template allows another node. */
     boolean canLeave() {
-        return WorkloadLimits.survivesEvictions(pod, 1) && WorkloadLimits.placement(pod) != Placement.PINNED;
+        return WorkloadLimits.canLeaveNode(pod);
     }
 
     boolean isClosed() {

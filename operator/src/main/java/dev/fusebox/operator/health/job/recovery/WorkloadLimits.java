@@ -51,6 +51,11 @@ public final class WorkloadLimits {
         return holdsForAll(pods, rules -> rules.fatalCodes().contains(HandOver.GIVEN_UP_CODE));
     }
 
+    /** Returns whether the workload survives the pod's eviction, and its template allows another node. */
+    static boolean canLeaveNode(PodFact pod) {
+        return survivesEvictions(pod, 1) && placement(pod) != Placement.PINNED;
+    }
+
     /** Returns how closely the pod's template or volumes tie its replacement to the same node. */
     static Placement placement(PodFact pod) {
         return pod.command().rules().newPod().placement();

@@ -12,6 +12,9 @@ import dev.fusebox.operator.health.input.OldAgents;
 import dev.fusebox.operator.health.job.barrier.AwaitedPod;
 import dev.fusebox.operator.health.job.barrier.CommandBarrier;
 import dev.fusebox.operator.health.job.barrier.Fence;
+import dev.fusebox.operator.health.job.pace.Departures;
+import dev.fusebox.operator.health.job.pace.Pace;
+import dev.fusebox.operator.health.job.pace.PaceTracker;
 import dev.fusebox.operator.health.job.recovery.Actions;
 import dev.fusebox.operator.health.job.recovery.Agents;
 import dev.fusebox.operator.health.job.recovery.Attempts;
@@ -22,14 +25,17 @@ import dev.fusebox.operator.health.job.recovery.RecoveryStalls;
 import dev.fusebox.operator.health.job.recovery.RecoveryState;
 import dev.fusebox.operator.health.job.recovery.RecoveryTable;
 import dev.fusebox.operator.health.job.recovery.RepairResults;
+import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.Stalls;
 import dev.fusebox.operator.health.model.StoredFence;
+import dev.fusebox.proto.v1.PaceReport;
 import dev.fusebox.proto.v1.ProgressReport;
 import dev.fusebox.proto.v1.RunAdvice;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -48,6 +54,7 @@ public final class RecoveryTracker {
     private final Supplier<Agents.Verdicts> verdicts;
     private final AttemptRecorder recorder;
     private final LearntLimits limits;
+    private final PaceTracker pace;
 
     private Nodes nodes = new ObservedNodes(new ClusterFacts(), node -> NodeState.NOT_READY, 0);
     private ClusterFacts cluster = new ClusterFacts();
@@ -59,9 +66,10 @@ public final class RecoveryTracker {
 
     private RecoveryState state;
     private Actions actions = Actions.NONE;
+    private Departures departures = Departures.NONE;
 
     /**
-     * Creates a tracker that continues from the attempts that the status has stored. {@code barrier} knows which
+     * Creates a tracker that continues from the attempts and the pace that the status has stored. {@code barrier} knows which
      * commands of the last epoch have not ended, and {@code fence} until when they may run.
      *
      * @param verdicts which pods the agents had declared failed at the last evaluation
@@ -73,7 +81,8 @@ public final class RecoveryTracker {
             CommandBarrier barrier,
             Fence fence,
             Supplier<Agents.Verdicts> verdicts,
-            Attempts stored) {
+            Attempts stored,
+            Pace storedPace) {
         this.epoch = epoch;
         this.oldAgents = oldAgents;
         this.incidents = incidents;
@@ -82,6 +91,7 @@ public final class RecoveryTracker {
         this.verdicts = verdicts;
         this.recorder = new AttemptRecorder(epoch, incidents);
         this.limits = new LearntLimits(epoch, incidents);
+        this.pace = new PaceTracker(storedPace);
         this.state = RecoveryState.restored(stored, incidents.showsProgress(), epoch.isInherited());
     }
 
@@ -134,6 +144,11 @@ public final class RecoveryTracker {
         state = state.afterReport(report, nowNanos);
     }
 
+    /** Records the counters of the pod with that UID. The next evaluation shows what follows from them. */
+    public void paceReported(String uid, PaceReport report) {
+        pace.reported(uid, report);
+    }
+
     /** Adds the newest incident to the job's attempts, as far as it is known now. */
     public void recordIncident(Evaluation now) {
         state = state.with(recorder.update(state.attempts(), now));
@@ -150,7 +165,9 @@ public final class RecoveryTracker {
         leading = holdsLease;
         if (limits.update(now)) {
             state = state.forAnotherJob();
+            pace.forAnotherJob();
         }
+        departures = pace.update(scene(now));
         RecoveryTable.Outcome outcome = RecoveryTable.COMPLETE.decide(
                 state, observe(now, epoch.phase().hasEpoch() ? List.of() : barrier.unended(now.pods())));
         state = outcome.state();
@@ -221,6 +238,21 @@ public final class RecoveryTracker {
         return state.attempts();
     }
 
+    public Pace pace() {
+        return pace.shown();
+    }
+
+    private PaceTracker.Scene scene(Evaluation now) {
+        return new PaceTracker.Scene(
+                epoch.spec(),
+                epoch.fuse() == Fuse.INTACT ? OptionalLong.of(epoch.number()) : OptionalLong.empty(),
+                epoch.members().uids(),
+                now.pods(),
+                incidents.timeLost().lastSeconds(),
+                cluster,
+                now.wall());
+    }
+
     private Observation observe(Evaluation now, List<AwaitedPod> unended) {
         List<String> unkillable = unended.stream()
                 .filter(AwaitedPod::outlivesItsKill)
@@ -248,6 +280,7 @@ public final class RecoveryTracker {
                         failure.filter(ProgramFailure::killed).isPresent(),
                         failure.filter(ProgramFailure::requested).isPresent(),
                         recorder.suspects()),
-                repairs);
+                repairs,
+                departures);
     }
 }

@@ -25,6 +25,7 @@ import dev.fusebox.operator.health.model.StoredFence;
 import dev.fusebox.proto.v1.SupervisorReport.State;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -54,7 +55,13 @@ class SuccessionTest {
     /** Returns a group without an epoch, whose pod A was created that long before it. */
     private static TestingFence groupAfterItsPod(int seconds) {
         Scheduling created = new Scheduling(
-                Set.of(), false, List.of(), Optional.of(Instant.ofEpochSecond(-seconds)), Optional.empty(), false);
+                Set.of(),
+                false,
+                List.of(),
+                Map.of(),
+                Optional.of(Instant.ofEpochSecond(-seconds)),
+                Optional.empty(),
+                false);
         return new TestingFence().replace(Mode.ENFORCE).change(A, pod -> pod.scheduling(created));
     }
 

@@ -46,6 +46,7 @@ record Answers(StoryJob job) {
                 actions.probers().entrySet().stream()
                         .map(probed -> probed.getKey() + " by "
                                 + (probed.getValue().isEmpty() ? "no peer" : String.join(" ", probed.getValue())));
+            case "to avoid" -> actions.avoided().stream().sorted();
             case "the incident says" -> actions.strongest().map(Remedy::sentence).stream();
             case "the epoch waits for" -> actions.epochWaitsFor().stream();
             case "events" -> takeEvents();

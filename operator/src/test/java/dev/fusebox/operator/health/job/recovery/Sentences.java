@@ -44,6 +44,7 @@ final class Sentences {
         aboutTheGroup();
         aboutRuns();
         aboutProgress();
+        aboutPace();
         aboutPods();
         aboutContact();
         aboutNodes(job.nodes);
@@ -200,6 +201,22 @@ final class Sentences {
             job.interrupt(Optional.empty(), false);
         });
         on("the job is created again under the same name", words -> job.state = job.state.forAnotherJob());
+    }
+
+    private void aboutPace() {
+        on(
+                "the group states " + TIME + " of unsaved work",
+                words -> job.policy.unsavedWorkSeconds((int) seconds(words.group(1))));
+        onPods("saves? before a planned end", pod -> pod.saves = true);
+        onPods("has a degraded link", pod -> job.degraded.put(pod.name, Optional.empty()));
+        on(
+                "([a-z]\\d) has cost the job " + TIME + " (more|less) than a restart",
+                words -> job.degraded.put(
+                        words.group(1),
+                        Optional.of((words.group(3).equals("more") ? 1.0 : -1.0) * seconds(words.group(2)))));
+        onNodes("(?:is|are) avoided", job.nodes.avoided::add);
+        onNodes("was slow for the pod that has left it", job.slowNodes::add);
+        onNodes("has sound links", job.soundNodes::add);
     }
 
     private void aboutPods() {

@@ -10,6 +10,7 @@ import dev.fusebox.operator.facts.TestingPolicy;
 import dev.fusebox.operator.facts.TestingSpec;
 import dev.fusebox.operator.health.epoch.GroupPhase;
 import dev.fusebox.operator.health.input.GroupPods;
+import dev.fusebox.operator.health.job.pace.Departures;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.HealthEvent;
 import dev.fusebox.operator.health.model.PodUids;
@@ -22,6 +23,7 @@ import dev.fusebox.proto.v1.Detection;
 import dev.fusebox.proto.v1.SupervisorReport;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -52,6 +54,11 @@ final class StoryJob {
     /** The members that have voted against each pod. */
     final Map<String, List<String>> accusers = new TreeMap<>();
 
+    /** The pods with a degraded link, each with what its job has lost beyond the time of a restart. */
+    final Map<String, Optional<Double>> degraded = new TreeMap<>();
+
+    final Set<String> slowNodes = new HashSet<>();
+    final Set<String> soundNodes = new HashSet<>();
     final List<RepairHistory.Entry> repairs = new ArrayList<>();
     final List<HealthEvent> events = new ArrayList<>();
 
@@ -251,6 +258,8 @@ final class StoryJob {
 
     void decide() {
         RecoveryTable.Outcome outcome = table.decide(state, observe());
+        slowNodes.clear();
+        soundNodes.clear();
         state = outcome.state();
         actions = outcome.actions();
         events.addAll(actions.events());
@@ -305,7 +314,16 @@ final class StoryJob {
                 new Observation.FailureReport(
                         failure.podName(), failure.exitCode(), failure.killed(), failure.requested(), suspect),
                 new RepairResults(
-                        refused, repairUnderWay, Optional.of(made).filter(_ -> !repairs.isEmpty()), nodes.tainted));
+                        refused, repairUnderWay, Optional.of(made).filter(_ -> !repairs.isEmpty()), nodes.tainted),
+                new Departures(
+                        degraded.entrySet().stream()
+                                .filter(pod -> pods.containsKey(pod.getKey())
+                                        && fact(pod.getKey()).live())
+                                .map(pod -> new Departures.Candidate(fact(pod.getKey()), pod.getValue()))
+                                .toList(),
+                        Set.of(),
+                        slowNodes,
+                        soundNodes));
     }
 
     private GroupPhase phase(GroupSpec group) {

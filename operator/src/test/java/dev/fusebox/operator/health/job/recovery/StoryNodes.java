@@ -24,6 +24,7 @@ final class StoryNodes implements Nodes {
 
     final Set<String> names = new TreeSet<>(Set.of("w", "x", "y", "z"));
     final Set<String> cordoned = new HashSet<>();
+    final Set<String> avoided = new HashSet<>();
     final Set<String> controlPlane = new HashSet<>();
     final Set<String> excluded = new HashSet<>();
     final Set<String> withCondition = new HashSet<>();
@@ -67,10 +68,11 @@ final class StoryNodes implements Nodes {
                         "",
                         new NodeStanding(
                                 pools.getOrDefault(name, ""),
+                                Map.of(),
                                 otherTaints(name),
                                 record(name),
                                 true,
-                                NodeStanding.Avoidance.NONE),
+                                avoided.contains(name) ? NodeStanding.Avoidance.AVOIDED : NodeStanding.Avoidance.NONE),
                         withCondition.contains(name) ? Set.of(CONDITION) : Set.of(),
                         condemned.contains(name) ? NodeFact.Closure.CLOSED : NodeFact.Closure.NONE))
                 .filter(node -> names.contains(name));

@@ -52,6 +52,7 @@ final class StoryPod {
     boolean attached;
     boolean reportsLate;
     boolean oldAgent;
+    boolean saves;
     boolean releasedSupervisor;
     boolean heldOut;
     boolean answersPeers = true;
@@ -115,7 +116,7 @@ final class StoryPod {
                 .running(running)
                 .finished(succeeded || failed)
                 .scheduling(new Scheduling(
-                        tolerations, workload.followsPeers, List.of(), createdAt, refusedAt, refusalMayPass))
+                        tolerations, workload.followsPeers, List.of(), Map.of(), createdAt, refusedAt, refusalMayPass))
                 .ending(deletion.isPresent())
                 .containers(new PodFact.Containers(
                         false, comingBack, restarts, failed ? "Failed" : "", true, unhealthyDevice, start))
@@ -145,7 +146,9 @@ final class StoryPod {
                         .setOptions(
                                 releasedSupervisor
                                         ? SupervisorOptions.newBuilder()
-                                        : SupervisorOptions.newBuilder().setNeedsRank(true))
+                                        : SupervisorOptions.newBuilder()
+                                                .setNeedsRank(true)
+                                                .setSaveWithinMilliseconds(saves ? 90_000 : 0))
                         .build())
                 .toList();
         return new ReportedSupervisors(

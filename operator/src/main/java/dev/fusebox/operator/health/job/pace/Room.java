@@ -1,0 +1,44 @@
+package dev.fusebox.operator.health.job.pace;
+
+import dev.fusebox.operator.facts.NodeFact;
+import dev.fusebox.operator.facts.NodeStanding.Avoidance;
+import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.facts.RemediationPolicy;
+import dev.fusebox.operator.health.input.ClusterFacts;
+import java.util.Map;
+
+/** Tells whether a pod has its node to itself, and whether it could get another. The operator sees only watched pods. */
+record Room(ClusterFacts cluster, RemediationPolicy policy) {
+    /** A pod sees all devices of its node, so those that it reports may be another pod's. */
+    boolean hasNodeToItself(PodFact pod) {
+        Map<String, Long> own = pod.scheduling().devices();
+        return cluster.node(pod.node())
+                .filter(node -> isFreeFor(pod, node))
+                .filter(node -> own.isEmpty()
+                        || own.entrySet().stream()
+                                .anyMatch(device -> device.getValue()
+                                        .equals(node.standing().devices().get(device.getKey()))))
+                .isPresent();
+    }
+
+    /** Without a spare, the new pod would at best come back, and at worst find its node taken by another job. */
+    boolean hasSpareFor(PodFact pod) {
+        return cluster.node(pod.node()).stream()
+                .anyMatch(own -> cluster.nodes().stream()
+                        .filter(node -> !node.name().equals(own.name())
+                                && node.standing().pool().equals(own.standing().pool()))
+                        .filter(node -> node.takesPods()
+                                && !node.isClosedTo(pod)
+                                && node.standing().avoidance() != Avoidance.AVOIDED
+                                && !policy.namesFaultOf(node))
+                        .anyMatch(node -> isFreeFor(pod, node)));
+    }
+
+    /** A pod that needs devices is not hindered by one that has none. */
+    private boolean isFreeFor(PodFact pod, NodeFact node) {
+        return cluster.podsOn(node.name()).stream()
+                .filter(other -> other.live() && !other.uid().equals(pod.uid()))
+                .allMatch(other -> other.scheduling().devices().isEmpty()
+                        && !pod.scheduling().devices().isEmpty());
+    }
+}
