@@ -55,6 +55,23 @@ class MessageCheckTest {
     }
 
     @Test
+    void paceReportPastItsLimitsIsRefused() throws TextFormat.ParseException {
+        String rank = "idle { pace { ranks { collectives { at_milliseconds: -5 } rank: ";
+        assertThat(fault(rank, 16_383, "}}}")).isEmpty();
+        assertThat(fault(rank, 16_384, "}}}")).isPresent();
+        assertThat(fault("idle { pace { steps { total: ", 1L << 53, "}}}")).isPresent();
+        assertThat(fault("idle { pace { ranks { samples_outside: ", 1L << 53, "}}}"))
+                .isPresent();
+        assertThat(fault("idle { pace { ", "ranks {} ".repeat(33), "}}")).isPresent();
+        assertThat(fault("idle { pace { links { ", "links {} ".repeat(64), "}}}"))
+                .isEmpty();
+        assertThat(fault("idle { pace { links { ", "links {} ".repeat(65), "}}}"))
+                .isPresent();
+        assertThat(fault("idle { pace { links { links { name: '", "x".repeat(65), "'}}}}"))
+                .isPresent();
+    }
+
+    @Test
     void helloWithAnEpochOfTwoToThe53IsRefused() throws TextFormat.ParseException {
         String start = "hello { member: 'a' groups { fuse: INTACT group_epoch { group: 'g' epoch: ";
         assertThat(fault(start, (1L << 53) - 1, "}}}")).isEmpty();

@@ -33,10 +33,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Groups of two members, a and b, as tests of the status need them. */
-final class Groups {
+public final class Groups {
     static final Instant EARLY = Instant.parse("2026-01-01T00:00:00Z");
     static final Instant LATE = Instant.parse("2026-01-01T01:00:00Z");
-    static final PodFact A = pod("a", true);
+    public static final PodFact A = pod("a", true);
     static final PodFact B = pod("b", true);
     static final Case CASE = of("a");
     static final Incident INCIDENT =
@@ -52,7 +52,7 @@ final class Groups {
         return new TestingPod(uid).named("pod-" + uid).injected(injected).fact();
     }
 
-    static GroupState state(long epoch, Fuse fuse, List<PodFact> pods, List<Case> open, RemediationView view) {
+    public static GroupState state(long epoch, Fuse fuse, List<PodFact> pods, List<Case> open, RemediationView view) {
         List<String> roster =
                 pods.stream().filter(PodFact::injected).map(PodFact::uid).toList();
         List<Incident> incidents = fuse == Fuse.BURNT ? List.of(INCIDENT) : List.of();

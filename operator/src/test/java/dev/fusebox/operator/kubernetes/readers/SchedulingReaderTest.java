@@ -6,6 +6,7 @@ import dev.fusebox.operator.facts.Scheduling;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,6 +36,15 @@ class SchedulingReaderTest {
 
     private static String ended(String reason, String message) {
         return "{terminated: {reason: %s, message: '%s', finishedAt: '%s'}}".formatted(reason, message, ENDED);
+    }
+
+    @Test
+    void devicesOfAllContainersAreAddedUp() {
+        String container = "{resources: {limits: {nvidia.com/gpu: 4, rdma/hca: 0, cpu: 2}}}";
+
+        assertThat(read("", "containers: [" + container + ", " + container + ", {}]", "")
+                        .devices())
+                .isEqualTo(Map.of("nvidia.com/gpu", 8L));
     }
 
     @ParameterizedTest

@@ -10,6 +10,7 @@ import dev.fusebox.operator.facts.NodeStanding.Avoidance;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Instant;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -41,6 +42,16 @@ class StandingReaderTest {
                         """.formatted(instanceType, capacity), Node.class))
                 .standing()
                 .pool();
+    }
+
+    @Test
+    void nodeHasTheDevicesOfItsCapacity() {
+        String node = "{metadata: {name: n1, uid: u}, status: {capacity: {nvidia.com/gpu: 8, rdma/hca: 1k, cpu: 96}}}";
+
+        assertThat(NodeReader.fact(Serialization.unmarshal("---\n" + node, Node.class))
+                        .standing()
+                        .devices())
+                .isEqualTo(Map.of("nvidia.com/gpu", 8L, "rdma/hca", 1_000L));
     }
 
     @Test
