@@ -53,25 +53,28 @@ nav:
   - start/what-if.md
   - start/limits.md
   - start/comparison.md
+- Types of group:
+  - workloads/service.md
+  - guides/unattended.md
+  - workloads/leaderworkerset.md
 - Workloads:
   - workloads/README.md
   - workloads/job.md
   - workloads/jobset.md
   - workloads/kubeflow.md
-  - workloads/leaderworkerset.md
   - workloads/kueue.md
-  - workloads/service.md
   - workloads/outside-kubernetes.md
   - workloads/frameworks.md
 - Guides:
-  - guides/unattended.md
   - guides/training.md
   - guides/check.md
   - guides/hangs.md
   - guides/drains.md
+  - reference/other-ways.md
   - guides/dashboard.md
   - guides/add-fusebox.md
   - guides/application-checks.md
+  - guides/repairs.md
   - guides/tuning.md
 - Operate:
   - operate/stop.md
@@ -99,10 +102,7 @@ nav:
     - reference/incidents.md
     - reference/judgement.md
     - reference/kubectl.md
-    - Chart values: repository/helm/fusebox/values.yaml.md
-  - Alternatives:
-    - reference/other-ways.md
-    - guides/repairs.md
+    - reference/values.md
   - Applications:
     - reference/run.md
     - reference/warm.md
@@ -126,7 +126,16 @@ nav:
     - repository/operator/DESIGN.md
     - develop/acting.md
     - develop/fence.md
+  - Heuristics:
+    - develop/recovery.md
+    - develop/repair-rules.md
+    - develop/incidents.md
+    - develop/status.md
+    - develop/labels.md
+    - develop/stepping-aside.md
+    - develop/supervisor.md
   - Tests:
+    - develop/own-faults.md
     - develop/simulator.md
     - develop/fuse-model.md
     - develop/fuzzing.md

@@ -77,7 +77,7 @@ def test_operator_and_plugin_take_at_most_five_commands_with_git_clone_and_cd(ro
 
 
 def test_readme_shows_only_commands_outputs_and_manifests_of_the_quickstart():
-    section = (ROOT / "README.md").read_text(encoding="utf-8").partition("\n## Install")[2].partition("\n## Jobs")[0]
+    section = (ROOT / "README.md").read_text(encoding="utf-8").partition("\n## Install")[2].partition("\n## ")[0]
     shown = [line.partition("  #")[0].rstrip() for block in blocks(section) for line in block.text.splitlines()]
     followed = {line.removeprefix("$ ") for block in BLOCKS for line in block.text.splitlines()}
     assert shown

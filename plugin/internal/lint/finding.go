@@ -28,48 +28,84 @@ const (
 	Warning Severity = "Warning"
 )
 
-// Reason is the kind of a finding. docs/reference/kubectl.md explains each.
+// Reason is the kind of a finding. docs/reference/kubectl.md shows the comment of each.
 type Reason string
 
 // The reasons that the operator has too, for the same problems.
 const (
-	AgentMissing              Reason = "AgentMissing"
-	CommandNotWrapped         Reason = "CommandNotWrapped"
-	ContainerGuessed          Reason = "ContainerGuessed"
+	// AgentMissing means that pods that are labelled or selected get no agent.
+	AgentMissing Reason = "AgentMissing"
+	// CommandNotWrapped means that a command is not wrapped, although its label asks for that.
+	CommandNotWrapped Reason = "CommandNotWrapped"
+	// ContainerGuessed means that no annotation says which of several containers to wrap.
+	ContainerGuessed Reason = "ContainerGuessed"
+	// DeviceContainerNotWrapped means that another container than the wrapped one has the devices.
 	DeviceContainerNotWrapped Reason = "DeviceContainerNotWrapped"
-	EndsAtReplacement         Reason = "EndsAtReplacement"
-	GroupNotCreated           Reason = "GroupNotCreated"
-	LivenessProbe             Reason = "LivenessProbe"
-	OptionIgnored             Reason = "OptionIgnored"
-	PartlyWrapped             Reason = "PartlyWrapped"
-	PodsLeftOut               Reason = "PodsLeftOut"
-	PodsNotReplaceable        Reason = "PodsNotReplaceable"
-	ReadinessNotApplied       Reason = "ReadinessNotApplied"
-	RepairNotApplied          Reason = "RepairNotApplied"
-	SteppedAside              Reason = "SteppedAside"
+	// EndsAtReplacement means that the profile replaces pods, but the workload's policy allows too few replacements.
+	EndsAtReplacement Reason = "EndsAtReplacement"
+	// GroupNotCreated means that the label asks for a group, but the workload cannot form one.
+	GroupNotCreated Reason = "GroupNotCreated"
+	// LivenessProbe means that a liveness probe can kill the wrapped program while it restarts.
+	LivenessProbe Reason = "LivenessProbe"
+	// OptionIgnored means that fusebox-run would not use a part of fusebox.dev/run-options.
+	OptionIgnored Reason = "OptionIgnored"
+	// PartlyWrapped means that only some templates of a group have fusebox.dev/run.
+	PartlyWrapped Reason = "PartlyWrapped"
+	// PodsLeftOut means that labelled roles of a JobSet do not run together.
+	PodsLeftOut Reason = "PodsLeftOut"
+	// PodsNotReplaceable means that the profile replaces pods, but these pods cannot be replaced or moved.
+	PodsNotReplaceable Reason = "PodsNotReplaceable"
+	// ReadinessNotApplied means that the profile asks for a readiness that would deadlock these pods.
+	ReadinessNotApplied Reason = "ReadinessNotApplied"
+	// RepairNotApplied means that a FailureGroup asks for repairs, but lacks the mode Enforce or DryRun.
+	RepairNotApplied Reason = "RepairNotApplied"
+	// SteppedAside means that other pods wait for a wrapped command's Kubernetes probe, so the pods cannot start
+	// together.
+	SteppedAside Reason = "SteppedAside"
 )
 
 // The reasons that only a manifest shows.
 const (
-	AutoscalerCountsAgent  Reason = "AutoscalerCountsAgent"
-	CheckPortUnknown       Reason = "CheckPortUnknown"
-	ClusterDNSMissing      Reason = "ClusterDNSMissing"
-	EndsLate               Reason = "EndsLate"
-	GroupLabelMissing      Reason = "GroupLabelMissing"
-	InitContainerWaits     Reason = "InitContainerWaits"
-	InvalidObject          Reason = "InvalidObject"
-	InvalidOption          Reason = "InvalidOption"
-	JobAmongServers        Reason = "JobAmongServers"
-	MinMembersTooHigh      Reason = "MinMembersTooHigh"
-	MisplacedLabel         Reason = "MisplacedLabel"
-	MistypedKey            Reason = "MistypedKey"
-	MistypedValue          Reason = "MistypedValue"
-	NamespaceMismatch      Reason = "NamespaceMismatch"
-	PortsBlocked           Reason = "PortsBlocked"
-	ScriptHidesCrash       Reason = "ScriptHidesCrash"
-	SelectorMismatch       Reason = "SelectorMismatch"
+	// AutoscalerCountsAgent means that the agent's requests distort the utilization that a HorizontalPodAutoscaler
+	// sees.
+	AutoscalerCountsAgent Reason = "AutoscalerCountsAgent"
+	// CheckPortUnknown means that the pods declare or probe ports, but not that of the application check.
+	CheckPortUnknown Reason = "CheckPortUnknown"
+	// ClusterDNSMissing means that the pods' DNS settings may keep their agents from finding the operator.
+	ClusterDNSMissing Reason = "ClusterDNSMissing"
+	// EndsLate means that a Job or JobSet allows many failures, and lacks the rules for exit code 119.
+	EndsLate Reason = "EndsLate"
+	// GroupLabelMissing means that a template has fusebox.dev/run without fusebox.dev/group.
+	GroupLabelMissing Reason = "GroupLabelMissing"
+	// InitContainerWaits means that an init container polls the master or leader, which deadlocks.
+	InitContainerWaits Reason = "InitContainerWaits"
+	// InvalidObject means that the definition of a FailureGroup or FailureGroupProfile refuses this one.
+	InvalidObject Reason = "InvalidObject"
+	// InvalidOption means that fusebox-run would refuse the options of a hand-written command.
+	InvalidOption Reason = "InvalidOption"
+	// JobAmongServers means that a FailureGroup selects a Job or CronJob beside servers.
+	JobAmongServers Reason = "JobAmongServers"
+	// MinMembersTooHigh means that minMembers exceeds the size of the selected workloads.
+	MinMembersTooHigh Reason = "MinMembersTooHigh"
+	// MisplacedLabel means that a label stands elsewhere than among the pod template's labels.
+	MisplacedLabel Reason = "MisplacedLabel"
+	// MistypedKey means that a key resembles one of Fusebox's, as fusebox.io/group does.
+	MistypedKey Reason = "MistypedKey"
+	// MistypedValue means that a label's value is invalid, or only resembles a built-in profile's name.
+	MistypedValue Reason = "MistypedValue"
+	// NamespaceMismatch means that a FailureGroup selects no workload of its own namespace, but one of another.
+	NamespaceMismatch Reason = "NamespaceMismatch"
+	// PortsBlocked means that the NetworkPolicies close a port that Fusebox needs.
+	PortsBlocked Reason = "PortsBlocked"
+	// ScriptHidesCrash means that a shell script can exit with 0 after its program has failed.
+	ScriptHidesCrash Reason = "ScriptHidesCrash"
+	// SelectorMismatch means that a FailureGroup selects no workload, beside a workload that seems to be meant.
+	SelectorMismatch Reason = "SelectorMismatch"
+	// ServiceKeepsFailedPods means that a Service has publishNotReadyAddresses, so it keeps a pod that Fusebox marks
+	// unready.
 	ServiceKeepsFailedPods Reason = "ServiceKeepsFailedPods"
-	Unreadable             Reason = "Unreadable"
+	// Unreadable means that a value does not fit its field, or a workload has no pod template.
+	Unreadable Reason = "Unreadable"
 )
 
 // add reports a finding about a pod template, or with nil about the whole object.

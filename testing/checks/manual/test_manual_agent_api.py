@@ -6,8 +6,14 @@ import pytest
 from repository_text import AGENT, code_spans, find_all, read, section
 
 PAGE = "docs/reference/agent-api.md"
+SUPERVISOR_PAGE = "docs/develop/supervisor.md"
 CODE = AGENT + "local/*.java"
 HTTP_METHOD = r'"(GET|POST)"|\bpost\('
+
+
+def on_both_pages(title: str) -> str:
+    """What only fusebox-run uses stands on a page for developers."""
+    return section(PAGE, title) + section(SUPERVISOR_PAGE, title)
 
 
 def test_api_page_lists_exactly_the_routes_of_the_agent():
@@ -20,13 +26,13 @@ def test_api_page_lists_exactly_the_routes_of_the_agent():
             handler = re.search(r"(\w+)\(request, responder\)", branch)[1]
             methods = re.findall(HTTP_METHOD, code.partition(f"void {handler}(")[2].partition("\n    }")[0])
         routes |= {f"{method or 'POST'} /{path}" for method in methods}
-    assert find_all(r"`((?:GET|POST) /[^`]+)`", section(PAGE, "Routes")) == routes
+    assert find_all(r"`((?:GET|POST) /[^`]+)`", on_both_pages("Routes")) == routes
 
 
 def test_api_page_lists_every_parameter_that_the_agent_reads():
     getter = r"fields\.get(?:OrDefault)?\(|\)\)\.getOrDefault\(|get\(\)\.getOrDefault\(|number\(\w+, "
     parameters = find_all(rf'(?:{getter})"(\w+)"', read(CODE))
-    assert parameters - code_spans(section(PAGE, "Routes")) == set()
+    assert parameters - code_spans(on_both_pages("Routes")) == set()
 
 
 def test_api_page_lists_every_error_status_that_the_agent_sends():
@@ -47,13 +53,13 @@ def test_api_page_lists_exactly_the_events_of_the_agent():
 def test_api_page_lists_exactly_the_json_fields_that_the_agent_writes():
     fields = find_all(r'(?:write\w*Field\w*\(\s*|writeMembers\(json, )"(\w+)"', read(CODE))
     event_table = "\n".join(find_all(r"^\|.*", section(PAGE, "Events")))
-    assert find_all(r"`([a-z]\w+)`", section(PAGE, "Objects") + event_table) == fields
+    assert find_all(r"`([a-z]\w+)`", on_both_pages("Objects") + event_table) == fields
 
 
 def test_api_page_lists_exactly_the_states_and_reasons_that_the_agent_writes():
     # A pod that ends as planned gets no event, so that reason never appears.
     constants = find_all(r'(?:->|=) "([A-Z]\w+)";', read(AGENT + "local/GroupJson.java")) - {"PodEnding"}
-    assert find_all(r"`([A-Z]\w+)`", section(PAGE, "Objects") + section(PAGE, "Events")) == constants
+    assert find_all(r"`([A-Z]\w+)`", on_both_pages("Objects") + section(PAGE, "Events")) == constants
 
 
 def test_api_page_lists_exactly_the_status_files_that_the_agent_writes():

@@ -1,7 +1,7 @@
 """The manual documents every metric, alert, option, command, label, port and chart value of the code.
 
 Java tests do the same for the FailureGroup's fields (api), its conditions and events (DocumentedTest), and the reasons
-of the repair rules (RulesTest).
+of the repair rules (RulesTest). Where a table is generated, these tests show that the generator has missed nothing.
 """
 
 import re

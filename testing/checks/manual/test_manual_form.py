@@ -4,8 +4,9 @@ import posixpath
 import re
 from itertools import pairwise
 
+import pytest
 from markdown_it import MarkdownIt
-from repository_text import LINK, PAGES, USER_PAGES, find_all, read, section, table_rows
+from repository_text import LINK, PAGES, USER_PAGES, find_all, read, table_rows
 
 MANUAL = [page for page in PAGES if re.match(r"README|CHANGELOG|SECURITY|docs/", page)]
 # Hexadecimal, with a digit and a letter, and not part of a longer name such as that of a pod, or a UID.
@@ -45,10 +46,16 @@ def test_earlier_releases_are_named_only_where_a_reader_upgrades_or_compares(ver
 
 
 def test_readme_has_the_hours_of_the_simulated_year_from_the_page_on_performance() -> None:
-    _, _, *setups = table_rows(section("README.md", "Jobs and model servers"))
+    (line,) = find_all(r"^.*#a-year-of-faults\)(.*)", read("README.md"))
     year = read("docs/concepts/performance.md").partition("\n### A year of faults\n")[2]
-    hours = [row[1:] for row in table_rows(year) if row[0].startswith("hours lost")]
-    assert hours[:2] == [[setup[column] for setup in setups] for column in (1, 2)]
+    hours = next(row[1:] for row in table_rows(year) if row[0] == "hours lost")
+    assert re.findall(r"\d+\.\d+", line) == hours
+
+
+@pytest.mark.parametrize("entrance", ["README.md", "docs/README.md", "helm/fusebox/templates/NOTES.txt"])
+@pytest.mark.parametrize("page", ["workloads/service.md", "guides/unattended.md", "workloads/leaderworkerset.md"])
+def test_each_entrance_leads_to_the_page_of_each_type(entrance: str, page: str) -> None:
+    assert page in read(entrance)
 
 
 def test_no_table_has_a_column_named_met_or_bound():

@@ -73,7 +73,7 @@ def test_every_test_class_that_a_page_names_exists():
 
 
 def test_every_test_that_the_page_on_faults_of_fusebox_names_exists() -> None:
-    spans = "\n".join(code_spans(read("docs/start/what-if.md")))
+    spans = "\n".join(code_spans(read("docs/develop/own-faults.md")))
     missing = []
     for java_class, test in find_all(r"^(?:(\w+)#|(?=test_|Test[A-Z]))(\w+)$", spans):
         sources = [name for name in FILES if re.search(rf"/({java_class}\.java|test_\w+\.py|\w+_test\.go)$", name)]

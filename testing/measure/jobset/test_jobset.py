@@ -1,6 +1,5 @@
 """The rules by which the comparison with JobSet plans, builds and sums its runs. No test here starts a job."""
 
-import re
 import sys
 from pathlib import Path
 from xml.etree import ElementTree
@@ -15,7 +14,7 @@ from driver.manifests import one, pod_specs
 from jobset_manifest import Folders, objects
 from jobset_results import Result, plan
 from jobset_setups import FAULTS, HANG, KILLED_POD, KILLED_RANK, LONG_SAVE, SETUPS
-from jobset_summary import false_restarts_text, known_text, median_text, time_text
+from jobset_summary import false_restarts_text, known_text, time_text
 
 BY_NAME = {setup.name: setup for setup in SETUPS}
 
@@ -95,12 +94,10 @@ def test_tuned_setups_have_the_same_command_grace_and_number_of_restarts():
     assert len({each["spec"]["failurePolicy"]["maxRestarts"] for each in jobsets}) == 1
 
 
-def test_readme_and_comparison_show_the_published_results():
+def test_comparison_shows_the_published_results():
+    """tools/generate copies the README's figures from that page."""
     results, page = jobset_results.read(jobset_page.PUBLISHED), jobset_page.PAGE.read_text(encoding="utf-8")
     assert jobset_page.filled(page, results) == page
-    ours = [jobset_results.runs_of(results, BY_NAME["fusebox"], fault) for fault in FAULTS]
-    printed = re.findall(r"(?m)^\| A [^|]+ \| (\S+) s \| (\S+) s \|", (ROOT / "README.md").read_text(encoding="utf-8"))
-    assert printed == [(known_text(cell), median_text(cell)) for cell in ours]
 
 
 def test_untuned_setups_run_the_same_command_with_the_same_variables():

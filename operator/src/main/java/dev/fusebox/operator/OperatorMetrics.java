@@ -200,7 +200,7 @@ final class OperatorMetrics implements AutoCloseable {
                                 group.progress().getHangMilliseconds() / 1e3, namespace(group), name(group))));
         groupCounter(
                 "fusebox_failuregroup_lost_member_seconds_total",
-                "Duration of the group's interruptions, each multiplied by its members. Rises when one ends.",
+                "Duration of the group's interruptions, each multiplied by its members; 0 for a service. Rises when one ends.",
                 hub,
                 group -> group.isService() ? 0 : group.timeLost().memberSeconds());
         groupCounter(
@@ -215,7 +215,7 @@ final class OperatorMetrics implements AutoCloseable {
                 group -> hub.lifelessPauses(group.key()));
         gauge(
                 "fusebox_breaker_state",
-                "2 while so many nodes fail at once that no group gets a repair, otherwise 0.",
+                "2 while so many nodes fail at once that most repairs wait, otherwise 0.",
                 List.of(),
                 gauge -> gauge.call(hub.isBreakerOpen() ? 2 : 0));
         gauge(

@@ -1,18 +1,31 @@
 package dev.fusebox.core.fuse;
 
-/** What led to a signal or verdict. docs/reference/agent-api.md explains the values. */
+/** What led to a signal or verdict. docs/reference/agent-api.md shows the comments of the values. */
 public enum Trigger {
+    /** The cause has no trigger. */
     NONE,
+    /** An application asked for the burn. */
     REQUESTED,
+    /** The job made no progress. */
     HANG,
+    /** A command under {@code fusebox-run} failed. */
     COMMAND_FAILED,
+    /** A command under {@code fusebox-run} failed because it had lost a peer. */
     COMMAND_LOST_PEER,
+    /** {@code fusebox-run} ended its command, because the lease had expired. */
     AGENT_LOST,
+    /** A member joined. */
     JOINED,
+    /** The subject's pod ends as planned or is no longer selected, and the job needs its rank or saves first. */
     DEPARTS,
+    /** The subject saw another pod end, and all members save. */
     OTHER_DEPARTS,
+    /** The ranks may have changed before a command started, or a command that had stepped aside has ended. */
     MEMBERS_CHANGED,
+    /** A lifeline closed, or a container restarted. */
     PROCESS_ENDED,
+    /** An application check failed, or the agent alone was terminated. */
     UNHEALTHY,
+    /** The pod has failed or is gone, or its node was deleted. */
     POD_REMOVED
 }

@@ -13,46 +13,46 @@ public final class WorkloadEvents {
     public static GroupEvent created(String group, int size, String profile) {
         return new GroupEvent(
                 false,
-                "GroupCreated",
+                WorkloadReason.GROUP_CREATED,
                 "Created the FailureGroup " + group + " for " + size + " pods, with the profile " + profile + ".");
     }
 
     /** Returns the warning for a workload that gets no group. */
     public static GroupEvent notCreated(String why) {
         return new GroupEvent(
-                true, "GroupNotCreated", "No FailureGroup was created, so pods without one " + WITHOUT_GROUP + why);
+                true, WorkloadReason.GROUP_NOT_CREATED, "No FailureGroup was created, so pods without one " + WITHOUT_GROUP + why);
     }
 
     static GroupEvent steppedAside(String why) {
-        return new GroupEvent(true, "GroupNotCreated", "No FailureGroup was created, so its pods " + ASIDE + why);
+        return new GroupEvent(true, WorkloadReason.GROUP_NOT_CREATED, "No FailureGroup was created, so its pods " + ASIDE + why);
     }
 
     static GroupEvent unattendedNotApplied(String why) {
-        return new GroupEvent(true, "UnattendedNotApplied", why);
+        return new GroupEvent(true, WorkloadReason.UNATTENDED_NOT_APPLIED, why);
     }
 
     static GroupEvent endsAtReplacement(ReplacementLimit limit) {
         String when = limit.survived() == 0
                 ? "the first time that Fusebox replaces one of its pods. "
                 : "once Fusebox has replaced " + (limit.survived() + 1) + " of its pods. ";
-        return new GroupEvent(true, "EndsAtReplacement", "The workload's own policy can end it " + when + limit.why());
+        return new GroupEvent(true, WorkloadReason.ENDS_AT_REPLACEMENT, "The workload's own policy can end it " + when + limit.why());
     }
 
     static GroupEvent podsNotReplaceable(String why) {
-        return new GroupEvent(true, "PodsNotReplaceable", "The workload may stay stuck after a lost pod. " + why);
+        return new GroupEvent(true, WorkloadReason.PODS_NOT_REPLACEABLE, "The workload may stay stuck after a lost pod. " + why);
     }
 
     static GroupEvent readinessNotInherited() {
         return new GroupEvent(
                 true,
-                "ReadinessNotApplied",
+                WorkloadReason.READINESS_NOT_APPLIED,
                 "Its pods stay ready while the group is broken, because a namespace's label does not change availability. If they cannot serve without each other, label their template fusebox.dev/group=serving.");
     }
 
     static GroupEvent readinessInherited() {
         return new GroupEvent(
                 true,
-                "ReadinessInherited",
+                WorkloadReason.READINESS_INHERITED,
                 "All its pods turn unready when one is lost, because its group got that setting from the namespace's label. To keep it, label their template fusebox.dev/group=serving. If they can serve without each other, delete the FailureGroup; it is created again without the setting.");
     }
 
@@ -60,21 +60,21 @@ public final class WorkloadEvents {
     public static GroupEvent notUpdated(String group, String why) {
         return new GroupEvent(
                 true,
-                "GroupNotUpdated",
+                WorkloadReason.GROUP_NOT_UPDATED,
                 "The FailureGroup " + group + " goes on with its earlier size or settings. " + why);
     }
 
     static GroupEvent readinessNotApplied(String why) {
         return new GroupEvent(
                 true,
-                "ReadinessNotApplied",
+                WorkloadReason.READINESS_NOT_APPLIED,
                 "The agent's readiness probe passes even while the group is broken, to avoid a deadlock. " + why);
     }
 
     static GroupEvent leftOut(WorkloadPod pod, boolean waits) {
         return new GroupEvent(
                 true,
-                "PodsLeftOut",
+                WorkloadReason.PODS_LEFT_OUT,
                 "The pods of " + pod.controller().name() + " do not start together"
                         + " with the group's, and are left out. They " + (waits ? WITHOUT_GROUP : ASIDE)
                         + "Remove Fusebox's labels from their template.");
@@ -83,7 +83,7 @@ public final class WorkloadEvents {
     static GroupEvent overlap(ExistingGroup created, ExistingGroup other) {
         return new GroupEvent(
                 true,
-                "GroupsOverlap",
+                WorkloadReason.GROUPS_OVERLAP,
                 "The FailureGroup " + other.name() + " selects pods of the created"
                         + " group " + created.name()
                         + ". Both stay, and fusebox-run cannot choose between them. Delete one of"

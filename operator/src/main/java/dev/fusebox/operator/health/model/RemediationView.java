@@ -93,14 +93,14 @@ public record RemediationView(
     public record Stall(Kind kind, String message) {
         /** Reasons of the condition Stalled. */
         public enum Kind {
-            /** A pod has an agent older than 0.6.0. */
+            /** A pod has an agent that is too old. That is one older than 0.6.0. */
             OLD_AGENTS,
-            /** spec.remediation.maxActions are spent. */
+            /** A member needs a repair, and spec.remediation.maxActions are spent. */
             BUDGET_EXHAUSTED,
 
             /** A PodDisruptionBudget refuses the eviction or the restart. */
             PDB_BLOCKED,
-            /** A rule has blocked the repair of a failed member for ten minutes. */
+            /** A rule has blocked the repair of a failed member for a long time. */
             REPAIR_BLOCKED,
             /**
              * A failure has stopped the group, and under spec.reform Manual it starts again only when a person says so.
@@ -110,7 +110,7 @@ public record RemediationView(
             MEMBERS_CANNOT_START,
             /** The pods that should take the place of failed ones do not come up. */
             REPLACEMENTS_CANNOT_START,
-            /** The command fails the same way again and again. */
+            /** The command keeps failing without progress. */
             REPEATED_FAILURE,
             /** A job that made progress shows no sign of life after its restart. */
             LIFELESS_RESTART,

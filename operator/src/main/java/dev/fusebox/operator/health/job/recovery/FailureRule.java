@@ -52,8 +52,8 @@ enum FailureRule implements Rule<JobFailure, Remedy> {
         }
     },
     /**
-     * When some pod has an agent older than 0.6.0, the job is handed over at the end of every run, whatever has ended
-     * it. Otherwise Fusebox would restart a job for which it can neither replace a pod nor leave a node.
+     * When some pod has an agent that is too old, the job is handed over at the end of a run. That is an agent older
+     * than 0.6.0. Otherwise Fusebox would restart a job for which it can neither replace a pod nor leave a node.
      */
     OLD_AGENTS {
         @Override
@@ -114,7 +114,7 @@ enum FailureRule implements Rule<JobFailure, Remedy> {
 
     /**
      * When {@link #NO_PROGRESS} would hand the job over again, its time is used up, and the workload declares the exit
-     * code {@link HandOver#GIVEN_UP_CODE} fatal, the commands exit with that code. Otherwise a workload with retries
+     * code {@link HandOver#GIVEN_UP_CODE 119} fatal, the commands exit with that code. Otherwise a workload with retries
      * for a year would spend them all on one bug. A limit of the user's keeps its own exit codes, and so does a program
      * that may be saving work between its failures.
      */
@@ -131,7 +131,7 @@ enum FailureRule implements Rule<JobFailure, Remedy> {
     },
 
     /**
-     * When the job keeps failing without progress, and Fusebox's {@link Patience} is over, the job is handed over.
+     * When the job keeps failing without progress, and Fusebox's {@link Patience patience} is over, it is handed over.
      * Otherwise a job with a bug would hold its nodes for ever. Killed containers count. Restarts that the program asks
      * for count only if they come after the same time, because it may be working in between. A higher limit of the
      * user's must be reached too, and a pod that has just moved gets one try on its new node.

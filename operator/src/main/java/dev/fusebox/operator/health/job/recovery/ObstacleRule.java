@@ -157,9 +157,8 @@ enum ObstacleRule implements Rule<ObstacleRule.Start, Obstacle> {
     },
 
     /**
-     * When the group lacks members, and Fusebox no longer forms a group for this workload (see
-     * {@link RunRules#noGroup}), the commands step aside. Otherwise they would wait for a size that the workload will
-     * not have again.
+     * When the group lacks members, and Fusebox no longer forms a group for this workload, the commands step aside.
+     * Otherwise they would wait for a size that the workload will not have again. See {@link RunRules#noGroup}.
      */
     WORKLOAD_HAS_NO_GROUP {
         @Override

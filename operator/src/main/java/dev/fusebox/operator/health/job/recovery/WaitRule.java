@@ -43,8 +43,8 @@ enum WaitRule implements Rule<WaitRule.Wait, HandOver> {
     },
 
     /**
-     * When a pod of the last run is still there, it may hold the room that a missing pod needs, or be unable to reach
-     * the new pods. New pods for all would mend that at once, so the job is handed over after two minutes, in two
+     * When a pod of the last run is still there, and new pods for all may help, the job is handed over early. That pod
+     * may hold the room that a missing pod needs, or be unable to reach the new pods. The wait is two minutes, in two
      * cases. In the first, the controller would recreate all pods, and this would not be its last restart, which the
      * job needs for its next fault. In the second, one pod has been replaced twice and still does not answer, and the
      * workload has a retry left for each pod. When a pod finds no room near its peers, the wait is shorter.
