@@ -38,9 +38,8 @@ unattended:
   namespaces: []
 
 podActions:
-  # Whether the operator may evict and delete pods, for FailureGroups in mode Enforce that ask for it: podAction Evict
-  # or Delete, forceDelete, fate RestartPods, and on Kubernetes before 1.36 podAction Restart. Restarts in place need no
-  # such right.
+  # Whether the operator may take failed pods out of their Services, and evict and delete pods, for FailureGroups in
+  # mode Enforce that ask for it. A restart in place needs no such right, but the eviction that can take its place does.
   # The chart then also installs a ValidatingAdmissionPolicy that limits the operator's changes to a pod's status.
   enabled: false
 

@@ -20,6 +20,7 @@ TYPED_SOURCES = {
     "fake API server": ["testing/checks/fake_api_server.py"],
     "release": ["tools/release"],
     "site": ["tools/site"],
+    "tables of the manual": ["tools/manual"],
     "tools": ["tools/image/join", "tools/image/parts", "tools/mutation", "tools/record-demo"],
     "web demo": ["testing/checks/demo/demo_picture.py", "testing/checks/page/headless_browser.py"],
     "cost measurement": ["testing/measure/cost/run", "testing/measure/cost/flood"],
