@@ -69,6 +69,7 @@ nav:
   - guides/training.md
   - guides/check.md
   - guides/hangs.md
+  - guides/slow-jobs.md
   - guides/drains.md
   - reference/other-ways.md
   - guides/dashboard.md

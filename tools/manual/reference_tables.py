@@ -110,6 +110,7 @@ TABLES: dict[str, Callable[[], list[Row]]] = {
     "rules for pods": lambda: _rules("LostPodRule", "StuckJobRule"),
     "rules for waits": lambda: _rules("WaitRule"),
     "rules for failures": _failure_rules,
+    "rules for slow jobs": lambda: _rules("SlowJobRule"),
     "rules for closed nodes": lambda: _rules("TaintRule"),
     "reasons against a repair": _repair_reasons,
     "findings": _findings,

@@ -20,11 +20,14 @@ public final class WorkloadEvents {
     /** Returns the warning for a workload that gets no group. */
     public static GroupEvent notCreated(String why) {
         return new GroupEvent(
-                true, WorkloadReason.GROUP_NOT_CREATED, "No FailureGroup was created, so pods without one " + WITHOUT_GROUP + why);
+                true,
+                WorkloadReason.GROUP_NOT_CREATED,
+                "No FailureGroup was created, so pods without one " + WITHOUT_GROUP + why);
     }
 
     static GroupEvent steppedAside(String why) {
-        return new GroupEvent(true, WorkloadReason.GROUP_NOT_CREATED, "No FailureGroup was created, so its pods " + ASIDE + why);
+        return new GroupEvent(
+                true, WorkloadReason.GROUP_NOT_CREATED, "No FailureGroup was created, so its pods " + ASIDE + why);
     }
 
     static GroupEvent unattendedNotApplied(String why) {
@@ -35,11 +38,13 @@ public final class WorkloadEvents {
         String when = limit.survived() == 0
                 ? "the first time that Fusebox replaces one of its pods. "
                 : "once Fusebox has replaced " + (limit.survived() + 1) + " of its pods. ";
-        return new GroupEvent(true, WorkloadReason.ENDS_AT_REPLACEMENT, "The workload's own policy can end it " + when + limit.why());
+        return new GroupEvent(
+                true, WorkloadReason.ENDS_AT_REPLACEMENT, "The workload's own policy can end it " + when + limit.why());
     }
 
     static GroupEvent podsNotReplaceable(String why) {
-        return new GroupEvent(true, WorkloadReason.PODS_NOT_REPLACEABLE, "The workload may stay stuck after a lost pod. " + why);
+        return new GroupEvent(
+                true, WorkloadReason.PODS_NOT_REPLACEABLE, "The workload may stay stuck after a lost pod. " + why);
     }
 
     static GroupEvent readinessNotInherited() {

@@ -139,7 +139,8 @@ class BuiltInProfileTest {
         table.repeat("|---", ALL.size() + 1).append("|\n");
         byField.forEach((field, values) -> {
             table.append("| `").append(field).append("` ");
-            Stream.of(BuiltInProfile.values()).forEach(each -> table.append("| ").append(values.getOrDefault(each, "")));
+            Stream.of(BuiltInProfile.values())
+                    .forEach(each -> table.append("| ").append(values.getOrDefault(each, "")));
             table.append("|\n");
         });
         return table.toString();

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.fusebox.operator.facts.Owner;
 import dev.fusebox.operator.hub.HubInput;
 import dev.fusebox.operator.kubernetes.requests.Read;
+import dev.fusebox.operator.status.EventReason;
 import dev.fusebox.operator.status.GroupEvent;
 import dev.fusebox.operator.workload.ExistingGroup;
 import dev.fusebox.operator.workload.NamespaceView;
@@ -24,7 +25,7 @@ final class ReplicaFeed {
 
     private static final GroupEvent TOO_MANY = new GroupEvent(
             true,
-            "TooManyWorkloads",
+            EventReason.TOO_MANY_WORKLOADS,
             "The namespace has more than " + NamespaceApi.MAX_WORKLOADS
                     + " StatefulSets or Deployments, so the operator knows only of those that have pods. The group is not Ready while its workload wants"
                     + " none. Move workloads to another namespace.");
