@@ -7,11 +7,11 @@ import dev.fusebox.operator.rules.Reason;
 final class ConditionReason {
     /** The fuse is intact, and the group has the healthy members that it needs. */
     static final String READY = "Ready";
-    /** The group is forming, or waits for members. */
+    /** The group is not Ready, but may get there without a person. */
     static final String RECONCILING = "Reconciling";
     /** The group needs a person, unless its cause passes. */
     static final String STALLED = "Stalled";
-    /** Each selected pod has an agent that has joined. */
+    /** Each selected pod has an agent, and none is known to have missed its epoch. */
     static final String MEMBERS_INJECTED = "MembersInjected";
     /** The epoch has formed, and its fuse has not burnt. */
     static final String FUSE_INTACT = "FuseIntact";
@@ -19,14 +19,14 @@ final class ConditionReason {
     static final String LINKS_HEALTHY = "LinksHealthy";
     /** The mode is Enforce, and a repair is due, or nothing is known to block one. */
     static final String REMEDIATION_ALLOWED = "RemediationAllowed";
-    /** So many members fail, or have just failed, that repairs wait. */
+    /** So many members fail, or have just failed, that most repairs wait. */
     static final String STORM_ACTIVE = "StormActive";
     /** The program makes progress, as far as the agents can see. */
     static final String APPLICATION_PROGRESSING = "ApplicationProgressing";
 
     /** Ready=True: the fuse is intact, with enough members. */
     static final String GROUP_INTACT = "GroupIntact";
-    /** Ready=False, MembersInjected=Unknown: the selector matches no running or pending pod. */
+    /** Ready=False, MembersInjected=Unknown: the selector matches no pod, or all have ended or terminate. */
     static final String NO_PODS_SELECTED = "NoPodsSelected";
     /** Ready=False: the workload has gone, and the group is kept for its incidents. */
     static final String ENDED = "Ended";

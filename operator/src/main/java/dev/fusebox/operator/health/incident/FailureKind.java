@@ -29,7 +29,7 @@ public enum FailureKind {
     UNREACHABLE,
     /** The job made no progress. */
     HUNG,
-    /** The application has failed the health check that the group's spec tells the agent to run against it. */
+    /** The application has failed its check, or the agent alone was terminated. */
     UNHEALTHY,
     /** Only some of its peers reached the pod. */
     LINK_BROKEN,

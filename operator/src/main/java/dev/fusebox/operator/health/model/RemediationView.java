@@ -106,7 +106,7 @@ public record RemediationView(
              * A failure has stopped the group, and under spec.reform Manual it starts again only when a person says so.
              */
             REFORM_MANUAL,
-            /** The pods that the group waits for fit no node, are not created, or take too long to start. */
+            /** The group cannot begin an epoch, as when its pods fit no node or are not created. */
             MEMBERS_CANNOT_START,
             /** The pods that should take the place of failed ones do not come up. */
             REPLACEMENTS_CANNOT_START,

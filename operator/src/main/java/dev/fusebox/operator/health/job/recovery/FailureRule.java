@@ -19,9 +19,8 @@ import java.util.Optional;
  */
 enum FailureRule implements Rule<JobFailure, Remedy> {
     /**
-     * When the command that failed first has an exit code that the workload declares fatal, as in a
-     * {@code podFailurePolicy}, the job is handed over. Otherwise Fusebox would retry what the user has forbidden to
-     * retry.
+     * The command that failed first has an exit code that the workload declares fatal, so the job is handed over.
+     * Otherwise Fusebox would retry what the user has forbidden to retry.
      */
     FATAL_EXIT_CODE {
         @Override
@@ -37,9 +36,9 @@ enum FailureRule implements Rule<JobFailure, Remedy> {
     },
 
     /**
-     * When the program fails in a workload that allows no retry, and its owner has not asked for restarts, the job is
-     * handed over. Otherwise a program that does not resume would start anew, and could delete its checkpoints. Most
-     * such jobs never get here, because of {@link ObstacleRule#NO_RETRY}.
+     * The program has failed, and neither its workload nor its options allow a retry, so the job is handed over.
+     * Otherwise a program that does not resume would start anew, and could delete its checkpoints. Most such jobs never
+     * get here, because of {@link ObstacleRule#NO_RETRY}.
      */
     RETRY_FORBIDDEN {
         @Override
@@ -54,8 +53,8 @@ enum FailureRule implements Rule<JobFailure, Remedy> {
         }
     },
     /**
-     * When some pod has an agent that is too old, the job is handed over at the end of a run. That is an agent older
-     * than 0.6.0. Otherwise Fusebox would restart a job for which it can neither replace a pod nor leave a node.
+     * A pod has an agent that is too old, so the job is handed over at the end of a run. That is an agent older than
+     * 0.6.0. Otherwise Fusebox would restart a job for which it can neither replace a pod nor leave a node.
      */
     OLD_AGENTS {
         @Override
@@ -68,9 +67,8 @@ enum FailureRule implements Rule<JobFailure, Remedy> {
     },
 
     /**
-     * When a program never gets going although a hand-over has restarted its containers, its commands go on as without
-     * Fusebox. Otherwise a launcher that fails until its workers listen would never succeed, because Fusebox restarts
-     * the workers with it.
+     * The program has never got going, even in new containers, so its commands go on as without Fusebox. Otherwise a
+     * launcher that fails until its workers listen would never succeed, because Fusebox restarts the workers with it.
      *
      * <p>The row matches when {@link #NO_PROGRESS} would hand the job over again, and the program has never made a step
      * or run for ten minutes. It does not match when the user has set a limit on restarts, or when a command can get
@@ -98,8 +96,8 @@ enum FailureRule implements Rule<JobFailure, Remedy> {
     },
 
     /**
-     * When the program has failed without getting further as often as the user's {@code --restarts} or
-     * {@code --give-up-after} allows, the job is handed over. Otherwise the count would begin anew in each new pod.
+     * The program has failed as often as the user's {@code --restarts} or {@code --give-up-after} allows, so the job is
+     * handed over. Otherwise the count would begin anew in each new pod.
      */
     OWN_LIMIT {
         @Override
@@ -115,10 +113,10 @@ enum FailureRule implements Rule<JobFailure, Remedy> {
     },
 
     /**
-     * When {@link #NO_PROGRESS} would hand the job over again, its time is used up, and the workload declares the exit
-     * code {@link HandOver#GIVEN_UP_CODE 119} fatal, the commands exit with that code. Otherwise a workload with retries
-     * for a year would spend them all on one bug. A limit of the user's keeps its own exit codes, and so does a program
-     * that may be saving work between its failures.
+     * The job's time without progress is used up, and a hand-over has not helped, so the commands exit with the fatal
+     * code {@link HandOver#GIVEN_UP_CODE 119}. Otherwise a workload with retries for a year would spend them all on one
+     * bug. A limit of the user's keeps its own exit codes, and so does a program that may be saving work between its
+     * failures.
      */
     GIVEN_UP {
         @Override
@@ -133,7 +131,7 @@ enum FailureRule implements Rule<JobFailure, Remedy> {
     },
 
     /**
-     * When the job keeps failing without progress, and Fusebox's {@link Patience patience} is over, it is handed over.
+     * The job keeps failing without progress, and Fusebox's {@link Patience patience} is over, so it is handed over.
      * Otherwise a job with a bug would hold its nodes for ever. Killed containers count. Restarts that the program asks
      * for count only if they come after the same time, because it may be working in between. A higher limit of the
      * user's must be reached too, and a pod that has just moved gets one try on its new node.
@@ -151,10 +149,10 @@ enum FailureRule implements Rule<JobFailure, Remedy> {
     },
 
     /**
-     * When the failures point to one pod that Fusebox does not evict, and the workload has retries to spare, the job is
-     * handed over, up to twice. Otherwise it would stay on a broken node, which it would have left without Fusebox.
-     * That happens at the second failure if the node is closed, so that the new pod lands on another, and the eviction
-     * was refused. It happens at the fifth, in a job that has worked, if Fusebox may evict no pods at all.
+     * The job keeps failing in a pod that Fusebox does not evict, and has retries to spare, so it is handed over.
+     * Otherwise it would stay on a broken node, which it would have left without Fusebox. That happens at the second
+     * failure if the node is closed, so that the new pod lands on another, and the eviction was refused. It happens at
+     * the fifth, in a job that has worked, if Fusebox may evict no pods at all.
      */
     POD_CANNOT_BE_EVICTED {
         @Override
@@ -186,9 +184,9 @@ enum FailureRule implements Rule<JobFailure, Remedy> {
     },
 
     /**
-     * When the first restart in a container fails before any step, sooner than the first run and with another error,
-     * and the controller would recreate all pods, the job is handed over. Otherwise a script that cannot run twice in
-     * one container, such as one that creates a folder, would use up all its restarts before it gets new containers.
+     * The first restart in a container has failed sooner and with another error, so the job is handed over to get new
+     * pods. Otherwise a script that cannot run twice in one container, such as one that creates a folder, would use up
+     * all its restarts before it gets new containers.
      */
     FIRST_RESTART_FAILS_EARLY {
         @Override
@@ -214,8 +212,8 @@ enum FailureRule implements Rule<JobFailure, Remedy> {
     },
 
     /**
-     * When a pod of the job runs without {@code fusebox-run}, and the controller would recreate all pods, the job is
-     * handed over. Otherwise the others would restart and wait for a pod that does not start again with them.
+     * A pod of the failed job runs without {@code fusebox-run}, so the job is handed over to get new pods. Otherwise
+     * the others would restart and wait for a pod that does not start again with them.
      */
     UNWRAPPED_MEMBER {
         @Override
@@ -231,8 +229,8 @@ enum FailureRule implements Rule<JobFailure, Remedy> {
     },
 
     /**
-     * When a job that has worked keeps failing, its commands start again after a pause that grows. Otherwise an outage
-     * of storage would use up the workload's retries, although no new pod can end it.
+     * A job that has worked keeps failing, so its commands start again after a pause that grows. Otherwise an outage of
+     * storage would use up the workload's retries, although no new pod can end it.
      */
     CAUSE_MAY_PASS {
         @Override
@@ -245,8 +243,8 @@ enum FailureRule implements Rule<JobFailure, Remedy> {
     },
 
     /**
-     * When the job restarts anyway, a pod with a degraded link leaves its node, even if the job was not slower. That
-     * costs only a new pod, and a job that has had the link from its start knows no better pace.
+     * The job restarts anyway, so a pod with a suspected node leaves it, even if the job was not slower. That costs
+     * only a new pod, and a job that has had the link from its start knows no better pace.
      */
     DEGRADED_LINK {
         @Override
@@ -263,8 +261,8 @@ enum FailureRule implements Rule<JobFailure, Remedy> {
     },
 
     /**
-     * After any other failure of the program, all commands start again in their containers. That takes seconds, where
-     * new pods would take minutes and spend a retry of the workload.
+     * The program has failed, and no earlier rule applies, so all commands start again in their containers. That takes
+     * seconds, where new pods would take minutes and spend a retry of the workload.
      */
     ANY_OTHER_FAILURE {
         @Override

@@ -17,8 +17,8 @@ import java.util.Optional;
  */
 enum LostPodRule implements Rule<LostPodRule.Candidate, LostPodRule.Loss> {
     /**
-     * When the pod's Node object is deleted, the pod is replaced. Otherwise the job would wait until Kubernetes
-     * collects the pod, although no kubelet is left to restart or end it.
+     * The pod's Node object is deleted, so the pod is replaced. Otherwise the job would wait until Kubernetes collects
+     * the pod, although no kubelet is left to restart or end it.
      */
     DELETED_NODE {
         @Override
@@ -28,8 +28,8 @@ enum LostPodRule implements Rule<LostPodRule.Candidate, LostPodRule.Loss> {
     },
 
     /**
-     * When the pod's command has survived SIGKILL on a node that answers, as it does in a hung driver, the pod is
-     * replaced. Otherwise the next epoch would wait for that command for ever.
+     * The pod's command has survived SIGKILL, as in a hung driver, so the pod is replaced. Otherwise the next epoch
+     * would wait for that command for ever.
      */
     UNKILLABLE_COMMAND {
         @Override
@@ -40,7 +40,7 @@ enum LostPodRule implements Rule<LostPodRule.Candidate, LostPodRule.Loss> {
     },
 
     /**
-     * When the pod's node does not renew its Lease, the pod is replaced. Otherwise it would terminate for ever, because
+     * The pod's node does not renew its Lease, so the pod is replaced. Otherwise it would terminate for ever, because
      * only its kubelet can confirm its end, and most controllers create no successor before that.
      */
     SILENT_NODE {
@@ -51,7 +51,7 @@ enum LostPodRule implements Rule<LostPodRule.Candidate, LostPodRule.Loss> {
     },
 
     /**
-     * When a pod terminates after it was evicted as lost, it stays lost for the same reason. Otherwise it would never
+     * The pod terminates after it was evicted as lost, so it stays lost for the same reason. Otherwise it would never
      * be deleted by force, because the evidence goes away: the peers' finding that it has failed is dropped at the
      * eviction, and its controller may delete the peers that probed it.
      */
@@ -63,9 +63,9 @@ enum LostPodRule implements Rule<LostPodRule.Candidate, LostPodRule.Loss> {
     },
 
     /**
-     * When the pod does not answer its peers' probes, although its node is alive, it is replaced after 30 s. Otherwise
-     * the job would wait for a frozen or cut-off pod that looks healthy to Kubernetes. A server without
-     * {@code fusebox-run} must also be {@linkplain ServerWatch held out}, because only its agent may be silent.
+     * The pod does not answer its peers' probes, although its node is alive, so it is replaced. Otherwise the job would
+     * wait for a frozen or cut-off pod that looks healthy to Kubernetes. A server without {@code fusebox-run} must also
+     * be {@linkplain ServerWatch held out}, because only its agent may be silent.
      */
     NO_ANSWER {
         @Override
@@ -76,10 +76,11 @@ enum LostPodRule implements Rule<LostPodRule.Candidate, LostPodRule.Loss> {
     },
 
     /**
-     * When the pod has not reached the operator for 30 s while the job is down, it is replaced. Otherwise the job would
+     * The pod has not reached the operator for 30 s while the job is down, so it is replaced. Otherwise the job would
      * wait for a pod that answers its peers, but cannot learn from the operator that the next epoch begins. A server
-     * without {@code fusebox-run} needs no epoch, so it stays. So does a pod whose command {@linkplain
-     * ObstacleRule#MEMBER_WITHOUT_OPERATOR starts by itself}, because its successor would often land on the same node.
+     * without {@code fusebox-run} needs no epoch, so it stays. So does a pod whose command
+     * {@linkplain ObstacleRule#MEMBER_WITHOUT_OPERATOR starts by itself}, because its successor would often land on the
+     * same node.
      */
     NO_OPERATOR {
         @Override

@@ -19,9 +19,7 @@ import java.util.stream.Stream;
  * pod {@linkplain Site#canLeave cannot leave}, or if a pod has lately left that node and found no other.
  */
 enum MoveRule implements Rule<JobFailure, Remedy> {
-    /**
-     * When the kubelet reports a pod's device as unhealthy, the pod moves. Otherwise the job would fail on it again.
-     */
+    /** The kubelet reports a pod's device as unhealthy, so the pod moves. Otherwise the job would fail on it again. */
     UNHEALTHY_DEVICE {
         @Override
         public Optional<Remedy> match(JobFailure failure) {
@@ -34,8 +32,8 @@ enum MoveRule implements Rule<JobFailure, Remedy> {
     },
 
     /**
-     * When a pod's node has a condition that the spec lists in {@code nodeConditions}, the pod moves. Otherwise the job
-     * would stay on a node that a health checker has found faulty.
+     * A pod's node has one of the group's {@code nodeConditions}, so the pod moves. Otherwise the job would stay on a
+     * node that a health checker has found faulty.
      */
     NODE_CONDITION {
         @Override
@@ -46,7 +44,7 @@ enum MoveRule implements Rule<JobFailure, Remedy> {
     },
 
     /**
-     * When a known health checker has tainted a pod's node, or a taint announces the node's removal, the pod moves.
+     * A pod's node has the taint of a known health checker, or one that announces its removal, so the pod moves.
      * Otherwise the job would load again only to lose that node. A pod that tolerates the taint is meant to stay.
      */
     NODE_TAINT {
@@ -61,9 +59,9 @@ enum MoveRule implements Rule<JobFailure, Remedy> {
     },
 
     /**
-     * When the failure points to a node whose record already has one, of this job or of another, the pod moves.
-     * Otherwise each job would find out anew that the node is broken. When a connection between two pods has failed,
-     * both are suspects. The one whose node has more failures moves, or in a tie the one that has run less often.
+     * The failure points to a node that has already had one, of this job or of another, so the pod moves. Otherwise
+     * each job would find out anew that the node is broken. When a connection between two pods has failed, both are
+     * suspects. The one whose node has more failures moves, or in a tie the one that has run less often.
      */
     SECOND_FAILURE_ON_NODE {
         @Override
@@ -78,10 +76,10 @@ enum MoveRule implements Rule<JobFailure, Remedy> {
     },
 
     /**
-     * When the job fails again without progress, a pod leaves a node that is cordoned or has an unknown taint,
-     * whichever pod failed first. Otherwise a hang or a dead link would keep the job on a node that was closed for that
-     * very fault. One failure is not enough, because a node may be cordoned only to empty it, and Fusebox cannot reopen
-     * it if the pod finds no other.
+     * The job has failed again without progress, so a pod leaves a node that is cordoned or has an unknown taint.
+     * Otherwise a hang or a dead link would keep the job on a node that was closed for that very fault. One failure is
+     * not enough, because a node may be cordoned only to empty it, and Fusebox cannot reopen it if the pod finds no
+     * other.
      */
     CLOSED_NODE {
         @Override
@@ -93,9 +91,9 @@ enum MoveRule implements Rule<JobFailure, Remedy> {
     },
 
     /**
-     * When a pod causes a second failure without progress, and may not move, it is replaced once. Otherwise a fault in
-     * the pod itself, such as a dead mount or a leftover lock, would survive each restart of its command. On a closed
-     * node it stays, because its successor could not come back.
+     * A pod has caused a second failure without progress, and may not move, so it is replaced once. Otherwise a fault
+     * in the pod itself, such as a dead mount or a leftover lock, would survive each restart of its command. On a
+     * closed node it stays, because its successor could not come back.
      */
     SECOND_FAILURE_IN_POD {
         @Override

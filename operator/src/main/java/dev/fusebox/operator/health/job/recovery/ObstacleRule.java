@@ -30,8 +30,8 @@ import java.util.function.Predicate;
  */
 enum ObstacleRule implements Rule<ObstacleRule.Start, Obstacle> {
     /**
-     * When Fusebox restarts no commands of this kind of workload, they step aside at once. Otherwise they would wait
-     * for an epoch that leaves them out.
+     * Fusebox restarts no commands of this kind of workload, so they step aside. Otherwise they would wait for an epoch
+     * that leaves them out.
      */
     WATCHED_ONLY {
         @Override
@@ -47,9 +47,9 @@ enum ObstacleRule implements Rule<ObstacleRule.Start, Obstacle> {
     },
 
     /**
-     * When the workload allows no retry, the commands step aside as soon as all its pods are there, and get their ranks
-     * with that order. Otherwise they would hold a lease, so that a fault of an agent could end them for good. A pod
-     * that the controller has replaced follows in the same way, beside the commands that still run.
+     * The workload allows no retry, so the commands get their ranks, and step aside. Otherwise they would hold a lease,
+     * so that a fault of an agent could end them for good. A pod that the controller has replaced follows in the same
+     * way, beside the commands that still run.
      */
     NO_RETRY {
         @Override
@@ -73,10 +73,10 @@ enum ObstacleRule implements Rule<ObstacleRule.Start, Obstacle> {
         }
     },
     /**
-     * When members have stepped aside for lack of the operator or their peers, the others follow until their containers
-     * restart. But once the whole job has run like that, a waiting command shows that the job has failed. It then first
-     * waits for the other commands to fail too, so that all start together with their protection. Otherwise each new
-     * pod would follow the last old one, and the job would stay unprotected for ever.
+     * Members have stepped aside for lack of the operator or their peers, so the others follow if they can. But once
+     * the whole job has run like that, a waiting command shows that the job has failed. It then first waits for the
+     * other commands to fail too, so that all start together with their protection. Otherwise each new pod would follow
+     * the last old one, and the job would stay unprotected for ever.
      */
     MEMBER_RUNS_UNPROTECTED {
         @Override
@@ -100,8 +100,8 @@ enum ObstacleRule implements Rule<ObstacleRule.Start, Obstacle> {
         }
     },
     /**
-     * When the command of one member has stepped aside, the others follow at once if they can. Otherwise its program
-     * would wait for theirs, while they wait for it to join an epoch.
+     * One member's command has stepped aside, so the others follow if they can. Otherwise its program would wait for
+     * theirs, while they wait for it to join an epoch.
      */
     MEMBER_STEPPED_ASIDE {
         @Override
@@ -120,8 +120,8 @@ enum ObstacleRule implements Rule<ObstacleRule.Start, Obstacle> {
     },
 
     /**
-     * When the group lacks members, and the workload has finished or failed, the commands exit. Otherwise they would
-     * hold their nodes, waiting for pods that the controller no longer creates.
+     * The group lacks members, and the workload has finished or failed, so the commands exit. Otherwise they would hold
+     * their nodes, waiting for pods that the controller no longer creates.
      */
     WORKLOAD_IS_OVER {
         @Override
@@ -134,8 +134,8 @@ enum ObstacleRule implements Rule<ObstacleRule.Start, Obstacle> {
     },
 
     /**
-     * When the group lacks a member that has ended for good, the commands step aside, or exit if they need their ranks.
-     * Otherwise they would wait for a successor that the controller does not create.
+     * A member has ended for good, so the commands step aside, or exit if they need their ranks. Otherwise they would
+     * wait for a successor that the controller does not create.
      */
     MEMBER_NOT_REPLACED {
         @Override
@@ -157,8 +157,8 @@ enum ObstacleRule implements Rule<ObstacleRule.Start, Obstacle> {
     },
 
     /**
-     * When the group lacks members, and Fusebox no longer forms a group for this workload, the commands step aside.
-     * Otherwise they would wait for a size that the workload will not have again. See {@link RunRules#noGroup}.
+     * The group lacks members, and the workload can no longer form one, so the commands step aside. Otherwise they
+     * would wait for a size that the workload will not have again. See {@link RunRules#noGroup}.
      */
     WORKLOAD_HAS_NO_GROUP {
         @Override
@@ -171,9 +171,9 @@ enum ObstacleRule implements Rule<ObstacleRule.Start, Obstacle> {
     },
 
     /**
-     * When the controller creates further pods only after this one is ready, and its readiness probe needs the program,
-     * the command steps aside if it can. Otherwise the command would wait for its peers, and they for the command. The
-     * probe first gets the time to pass, because one that needs no program holds up no pod.
+     * The controller holds pods back until this pod's program is ready, so the command steps aside if it can. Otherwise
+     * the command would wait for its peers, and they for the command. The probe first gets the time to pass, because
+     * one that needs no program holds up no pod.
      */
     PEERS_WAIT_FOR_READINESS {
         @Override
@@ -204,9 +204,9 @@ enum ObstacleRule implements Rule<ObstacleRule.Start, Obstacle> {
     },
 
     /**
-     * When the group is too small because a pod has no agent container, the commands step aside if they can. Otherwise
-     * they would wait for a member that cannot join. The pods of a StatefulSet do not count, because its rolling update
-     * brings their agents.
+     * The group is too small because a pod has no agent, so the commands step aside if they can. Otherwise they would
+     * wait for a member that cannot join. The pods of a StatefulSet do not count, because its rolling update brings
+     * their agents.
      */
     MEMBER_WITHOUT_AGENT {
         @Override
@@ -223,9 +223,9 @@ enum ObstacleRule implements Rule<ObstacleRule.Start, Obstacle> {
         }
     },
     /**
-     * When the group is too small because a pod on a live node has never reached the operator, and so steps aside by
-     * itself, the others follow. Otherwise its program would wait for theirs. If that pod does not answer them either, its
-     * program is of no use, so Fusebox first gets the time to replace it.
+     * A pod has never reached the operator, and starts by itself, so the others follow if they can. Otherwise its
+     * program would wait for theirs. If that pod does not answer them either, its program is of no use, so Fusebox
+     * first gets the time to replace it.
      */
     MEMBER_WITHOUT_OPERATOR {
         @Override
@@ -260,9 +260,9 @@ enum ObstacleRule implements Rule<ObstacleRule.Start, Obstacle> {
         }
     },
     /**
-     * When every agent reaches the operator but no other agent, the commands step aside, with their ranks if they need
-     * them. Otherwise a NetworkPolicy that closes only the agents' port would keep a healthy job down. In a pair, one
-     * broken pod looks the same, so where pods may be replaced, both are replaced first.
+     * The agents reach the operator but not each other, so the commands step aside, with their ranks if they need them.
+     * Otherwise a NetworkPolicy that closes only the agents' port would keep a healthy job down. In a pair, one broken
+     * pod looks the same, so where pods may be replaced, both are replaced first.
      */
     AGENTS_CUT_APART {
         @Override

@@ -18,9 +18,9 @@ import java.util.OptionalInt;
  */
 enum SlowJobRule implements Rule<Observation, Replacement> {
     /**
-     * When a suspected node has cost the job more than a restart and its unsaved work would, the pod leaves it. Waiting for
-     * that price bounds the harm if the slowdown passes, or has another cause. When the unsaved work is unknown, the job
-     * is never interrupted, because its program may not save at all.
+     * The job has lost more to a slowdown than a restart and its unsaved work would cost, so a pod leaves its suspected
+     * node. Waiting for that price bounds the harm if the slowdown passes, or has another cause. When the unsaved work
+     * is unknown, the job is never interrupted, because its program may not save at all.
      */
     SLOW_NODE {
         @Override

@@ -17,9 +17,9 @@ import java.util.Optional;
  */
 enum StuckJobRule implements Rule<StuckJobRule.Job, List<Replacement>> {
     /**
-     * When a job that used to make progress shows no sign of life after a restart in its old pods, all its pods are
-     * replaced, once. Otherwise it would wait for ever for a lock file that its last start has left in a container. The
-     * pods stay if the spec leaves restarts to a person, or if their eviction would make the workload fail.
+     * The job has made progress, but shows no sign of life after a restart, so its pods are replaced, once. Otherwise
+     * it would wait for ever for a lock file that its last start has left in a container. The pods stay if the spec
+     * leaves restarts to a person, or if their eviction would make the workload fail.
      */
     LIFELESS_RESTART {
         @Override
@@ -41,9 +41,9 @@ enum StuckJobRule implements Rule<StuckJobRule.Job, List<Replacement>> {
     },
 
     /**
-     * When a pod is lost on a live node whose record already has a failure, the node is closed, so that the next pod
-     * lands on another. Otherwise each new pod would land on a node whose pod network is broken. The lost pod is
-     * replaced even if Fusebox is not allowed to close the node.
+     * A pod is lost on a live node whose record already has a failure, so the node is closed. Otherwise each new pod
+     * would land on a node whose pod network is broken. The lost pod is replaced even if Fusebox is not allowed to
+     * close the node.
      */
     LOST_POD_ON_BAD_NODE {
         @Override
@@ -62,8 +62,8 @@ enum StuckJobRule implements Rule<StuckJobRule.Job, List<Replacement>> {
     },
 
     /**
-     * When a pod is replaced because its command survives SIGKILL, its node is closed at once. Otherwise the next pod
-     * would get a device that the old processes still hold, because the kubelet forgets a pod that is deleted by force.
+     * A pod is replaced because its command survives SIGKILL, so its node is closed. Otherwise the next pod would get a
+     * device that the old processes still hold, because the kubelet forgets a pod that is deleted by force.
      */
     DEVICES_STAY_BUSY {
         @Override
@@ -80,10 +80,10 @@ enum StuckJobRule implements Rule<StuckJobRule.Job, List<Replacement>> {
     },
 
     /**
-     * When a node does not admit a pod, or does not start its container, the node is closed at once, and the pod is
-     * evicted if it is still there. Otherwise each successor would fail there too, and use up a retry of the workload.
-     * When that has happened on so many nodes that the pod's template must be the cause, no further node is closed.
-     * When a job has never worked, and has already waited in full for another node, it is left to fail.
+     * A node does not admit a pod, or does not start its container, so the node is closed, and the pod leaves.
+     * Otherwise each successor would fail there too, and use up a retry of the workload. When that has happened on so
+     * many nodes that the pod's template must be the cause, no further node is closed. When a job has never worked, and
+     * has already waited in full for another node, it is left to fail.
      */
     REFUSED_POD {
         @Override

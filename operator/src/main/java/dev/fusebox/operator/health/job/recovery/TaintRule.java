@@ -16,10 +16,11 @@ import java.util.stream.Stream;
  */
 enum TaintRule implements Rule<TaintRule.ClosedNodes, List<Actions.NodeRelease>> {
     /**
-     * When a pod has fitted no node for ten minutes, in which an autoscaler can add one, a closed node is reopened.
-     * Otherwise the job would stand still for hours beside a node that may work. When the node was left for the first
-     * time, and only for failures of one pod, the wait is short, because a new pod there has yet to be tried. The node
-     * that was closed first comes first, also if another job of the same pool has closed it for failures.
+     * A pod has waited in vain for another node, so a closed node is reopened. The wait is ten minutes, in which an
+     * autoscaler can add one. Otherwise the job would stand still for hours beside a node that may work. When the node
+     * was left for the first time, and only for failures of one pod, the wait is short, because a new pod there has yet
+     * to be tried. The node that was closed first comes first, also if another job of the same pool has closed it for
+     * failures.
      */
     NO_OTHER_ROOM {
         @Override
@@ -39,10 +40,9 @@ enum TaintRule implements Rule<TaintRule.ClosedNodes, List<Actions.NodeRelease>>
     },
 
     /**
-     * When the program has shown to be the cause, or the job is given up although it has left a node, the nodes that it
-     * has left since its last progress are reopened. Otherwise a bug would keep sound nodes closed: if all pods have
-     * it, the first to fail ends the others, and so its node seems to be the cause. Evidence from outside the job
-     * stands.
+     * Leaving nodes has not helped, so those that were closed for the job's latest failures are reopened. Otherwise a
+     * bug would keep sound nodes closed: if all pods have it, the first to fail ends the others, and so its node seems
+     * to be the cause. Evidence from outside the job stands.
      */
     FAILURE_FOLLOWS_JOB {
         @Override

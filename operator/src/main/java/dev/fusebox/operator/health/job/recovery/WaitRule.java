@@ -18,9 +18,9 @@ import java.util.stream.IntStream;
  */
 enum WaitRule implements Rule<WaitRule.Wait, HandOver> {
     /**
-     * When a Job's back-off would keep a missing pod away for over a minute, and the controller has restarts to spare,
-     * the job is handed over at once, and only once. Otherwise each eviction would cost twice as much as the last,
-     * while new Jobs begin without a back-off.
+     * A Job's back-off delays a missing pod by over a minute, and the controller has restarts to spare, so the job is
+     * handed over. Otherwise each eviction would cost twice as much as the last, while new Jobs begin without a
+     * back-off.
      */
     CONTROLLER_DELAYS {
         @Override
@@ -43,7 +43,7 @@ enum WaitRule implements Rule<WaitRule.Wait, HandOver> {
     },
 
     /**
-     * When a pod of the last run is still there, and new pods for all may help, the job is handed over early. That pod
+     * A pod of the last run is still there, and new pods for all may help, so the job is handed over early. That pod
      * may hold the room that a missing pod needs, or be unable to reach the new pods. The wait is two minutes, in two
      * cases. In the first, the controller would recreate all pods, and this would not be its last restart, which the
      * job needs for its next fault. In the second, one pod has been replaced twice and still does not answer, and the
@@ -71,9 +71,9 @@ enum WaitRule implements Rule<WaitRule.Wait, HandOver> {
     },
 
     /**
-     * When a pod on a ready node is unreachable, a command survives SIGKILL, or the members of a new epoch do not reach
-     * each other, the job is handed over after ten minutes. Otherwise it would hold its nodes longer than without
-     * Fusebox, where the program would have timed out.
+     * The job has waited at least ten minutes, and a member is unreachable or its command survives SIGKILL, so it is
+     * handed over. Otherwise it would hold its nodes longer than without Fusebox, where the program would have timed
+     * out.
      */
     BLOCKED_BY_MEMBER {
         @Override
@@ -84,8 +84,8 @@ enum WaitRule implements Rule<WaitRule.Wait, HandOver> {
     },
 
     /**
-     * When anything else keeps the job waiting, such as a pod that fits no node, it is handed over after 45 minutes.
-     * Otherwise the other pods would hold their nodes for ever.
+     * The job has waited at least 45 minutes, as for a pod that fits no node, so it is handed over. Otherwise the other
+     * pods would hold their nodes for ever.
      */
     LONG_WAIT {
         @Override
