@@ -3,6 +3,7 @@ package dev.fusebox.operator.kubernetes;
 import dev.fusebox.api.v1alpha1.FailureGroup;
 import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.operator.kubernetes.readers.LabelsAndAnnotations;
+import dev.fusebox.operator.status.EventReason;
 import dev.fusebox.operator.status.GroupEvent;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +24,7 @@ final class RemovedPauses {
         }
         return Optional.of(new GroupEvent(
                 true,
-                "PauseRemoved",
+                EventReason.PAUSE_REMOVED,
                 "The pause was removed without kubectl fusebox resume, and no longer blocks repairs. If Argo CD, Flux or"
                         + " kubectl apply did that, remove pauseRequests from the manifest and run kubectl fusebox pause"
                         + " again. Its reason was: " + String.join(", ", pauses(before))));
