@@ -63,7 +63,7 @@ class RealAgentTest(unittest.TestCase):
             with fusebox.torch.guard(a):
                 self.assertEqual("Intact", b.await_("trainer", epoch=2).fuse)
             self.assertEqual(2, next(event for event in events if event.name == "member-left").epoch)
-            self.assertEqual("ValueError: a bad batch", burn.data["cause"]["detail"])
+            self.assertEqual("ValueError", burn.data["cause"]["detail"])
 
     def test_example_in_the_clients_readme_runs_against_real_agents(self) -> None:
         readme = (Path(__file__).parents[1] / "README.md").read_text()

@@ -101,7 +101,8 @@ class guard(contextlib.ContextDecorator):  # noqa: N801 - used as a decorator
         """Burn the epochs that the function ran in. Returns False if only a closed lifeline can report the failure."""
         try:
             for group, epoch in epochs.items():
-                self._agent.signal(group, f"{type(error).__name__}: {error}", epoch)
+                # An error's message can hold secrets, and a reason reaches the status and all other pods.
+                self._agent.signal(group, type(error).__name__, epoch)
         except AgentError:
             return False
         return True
