@@ -57,6 +57,16 @@ final class NodeRecords {
     /** Something that belongs in a node's record. {@code group} is a FailureGroup's {@code namespace/name}. */
     record Event(String node, Instant at, NodeRecord.What what, String group) {}
 
+    /** A group's wish to avoid a node, which needs no record. An urgent one comes first in the quota, and another last. */
+    record Wish(String group, boolean urgent) {
+        private NodeRecord.Entry asEntry(NodeRecord record, Instant now) {
+            return record.reasonToAvoid()
+                    .filter(_ -> !urgent)
+                    .orElseGet(
+                            () -> new NodeRecord.Entry(urgent ? now : Instant.EPOCH, NodeRecord.What.SLOW, group, ""));
+        }
+    }
+
     void add(Event event) {
         if (!written.containsKey(event)) {
             unwritten.put(event, true);
@@ -67,10 +77,10 @@ final class NodeRecords {
      * Returns the writes that are due. Those that make no node avoided come first, so that the quota holds in between.
      *
      * @param withdrawals by group, the time from which its entries are wrong, because its program was the cause
-     * @param suspected by node, the group that wants it avoided while a pod leaves it. That needs no record
+     * @param suspected the wishes to avoid a node while a pod leaves it, by node
      */
     List<Task.WriteRecord> review(
-            ClusterView cluster, Grants grants, Map<String, Instant> withdrawals, Map<String, String> suspected) {
+            ClusterView cluster, Grants grants, Map<String, Instant> withdrawals, Map<String, Wish> suspected) {
         Moment now = cluster.now();
         if (unwritten.isEmpty()
                 && closed.equals(cluster.bad().marks().keySet())
@@ -171,12 +181,12 @@ final class NodeRecords {
      * none.
      */
     private static Map<NodeFact, String> avoided(
-            Map<NodeFact, NodeRecord> records, Map<String, String> suspected, ClusterView cluster, Grants grants) {
+            Map<NodeFact, NodeRecord> records, Map<String, Wish> suspected, ClusterView cluster, Grants grants) {
         Collection<NodeFact> all = cluster.facts().nodes();
         List<Map.Entry<NodeFact, NodeRecord.Entry>> left = records.entrySet().stream()
                 .filter(node -> mayAvoid(node.getKey()))
                 .flatMap(node -> Optional.ofNullable(suspected.get(node.getKey().name()))
-                        .map(group -> new NodeRecord.Entry(cluster.now().wall(), NodeRecord.What.SLOW, group, ""))
+                        .map(wish -> wish.asEntry(node.getValue(), cluster.now().wall()))
                         .or(node.getValue()::reasonToAvoid)
                         .map(entry -> Map.entry(node.getKey(), entry))
                         .stream())

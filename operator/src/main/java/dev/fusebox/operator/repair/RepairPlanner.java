@@ -218,11 +218,11 @@ public final class RepairPlanner {
                 && grants.keepsRecordsOf(spec);
     }
 
-    private Map<String, String> suspectedNodes() {
-        Map<String, String> byNode = new HashMap<>();
+    private Map<String, NodeRecords.Wish> suspectedNodes() {
+        Map<String, NodeRecords.Wish> byNode = new HashMap<>();
         groups.forEach((key, group) -> group.recovery().avoided().stream()
                 .filter(_ -> writesRecords(group.spec()))
-                .forEach(node -> byNode.put(node, key)));
+                .forEach(one -> byNode.put(one.node(), new NodeRecords.Wish(key, one.urgent()))));
         return byNode;
     }
 

@@ -33,7 +33,7 @@ class NodeRecordsTest {
     private final NodeRecords records = new NodeRecords();
     private Grants grants = GRANTS;
     private Map<String, Instant> withdrawals = Map.of();
-    private Map<String, String> suspected = Map.of();
+    private Map<String, NodeRecords.Wish> suspected = Map.of();
 
     private List<Task.WriteRecord> review() {
         return records.review(nodes.view(grants), grants, withdrawals, suspected);
@@ -113,7 +113,7 @@ class NodeRecordsTest {
 
     @Test
     void nodeThatAPodIsToLeaveIsAvoidedWithoutARecordAndOnlyMeanwhile() {
-        suspected = Map.of("n0", GROUP);
+        suspected = Map.of("n0", new NodeRecords.Wish(GROUP, false));
         write();
         assertThat(nodes.avoided()).containsExactly("n0");
         assertThat(nodes.recordOf("n0")).isEmpty();
@@ -121,6 +121,18 @@ class NodeRecordsTest {
         suspected = Map.of();
         write();
         assertHasNoTrace("n0");
+    }
+
+    @Test
+    void suspectedNodeTakesTheQuotaFromABadOneOnlyIfItSlowsItsJob() {
+        List.of("n0", "n1").forEach(node -> happens(node, What.LEFT, GROUP));
+        suspected = Map.of("n2", new NodeRecords.Wish(GROUP, false));
+        write();
+        assertThat(nodes.avoided()).containsExactly("n0", "n1");
+
+        suspected = Map.of("n2", new NodeRecords.Wish(GROUP, true));
+        write();
+        assertThat(nodes.avoided()).containsExactly("n1", "n2");
     }
 
     @Test

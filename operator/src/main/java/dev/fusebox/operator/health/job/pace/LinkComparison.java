@@ -8,7 +8,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -18,9 +17,11 @@ import java.util.stream.Collectors;
  * that a link is degraded.
  *
  * @param degraded by the pod's name, a sentence about one link that is worse than that of most pods with the same devices
- * @param sound the names of the pods that have peers to compare with, and no such link
+ * @param compared the names of the pods that have peers to compare some link with
+ * @param sound those of them whose links are all as good as the best peer's. That clears a node's record, so it takes more
+ *     than a lack of evidence: most pods may be degraded, or a port may have gone down
  */
-record LinkComparison(Map<String, String> degraded, Set<String> sound) {
+record LinkComparison(Map<String, String> degraded, Set<String> compared, Set<String> sound) {
     /** Of two pods, neither is the majority. */
     private static final int FEWEST_PODS = 3;
 
@@ -41,17 +42,22 @@ record LinkComparison(Map<String, String> degraded, Set<String> sound) {
                                         _ -> new TreeMap<>())
                                 .put(pod, ofModel)));
         Map<String, String> degraded = new TreeMap<>();
-        Set<String> sound = new HashSet<>();
+        Set<String> compared = new HashSet<>();
+        Set<String> doubtful = new HashSet<>();
         comparable.forEach((devices, pods) -> {
-            if (pods.size() >= FEWEST_PODS) {
-                sound.addAll(pods.keySet());
-                for (int place = 0; place < devices.count; place++) {
-                    compare(pods, place, degraded);
-                }
+            if (pods.size() < FEWEST_PODS) {
+                doubtful.addAll(pods.keySet());
+                return;
+            }
+            compared.addAll(pods.keySet());
+            for (int place = 0; place < devices.count; place++) {
+                compare(pods, place, degraded, doubtful);
             }
         });
-        sound.removeAll(degraded.keySet());
-        return new LinkComparison(degraded, sound);
+        return new LinkComparison(
+                degraded,
+                compared,
+                compared.stream().filter(pod -> !doubtful.contains(pod)).collect(Collectors.toSet()));
     }
 
     /** Returns the links of each kind and model, the worst first. Addresses can differ between nodes, so they pair no links. */
@@ -65,16 +71,23 @@ record LinkComparison(Map<String, String> degraded, Set<String> sound) {
                 .values());
     }
 
-    private static void compare(Map<String, List<Link>> pods, int place, Map<String, String> degraded) {
+    private static void compare(
+            Map<String, List<Link>> pods, int place, Map<String, String> degraded, Set<String> doubtful) {
         int[] values = pods.values().stream()
                 .mapToInt(links -> links.get(place).getValue())
                 .sorted()
                 .toArray();
         // More than half of the pods have at least this value.
         int common = values[(values.length - 1) / 2];
-        pods.forEach((pod, links) -> Optional.of(links.get(place))
-                .filter(link -> link.getValue() < common)
-                .ifPresent(link -> degraded.putIfAbsent(pod, sentence(link, common))));
+        pods.forEach((pod, links) -> {
+            Link link = links.get(place);
+            if (link.getValue() < values[values.length - 1]) {
+                doubtful.add(pod);
+            }
+            if (link.getValue() < common) {
+                degraded.putIfAbsent(pod, sentence(link, common));
+            }
+        });
     }
 
     private static String sentence(Link link, int common) {

@@ -46,7 +46,9 @@ final class LinkSuspects {
 
     /** Takes the links at the end of the history's newest block. A pod that could not be compared stays as it was. */
     void afterBlock(LinkComparison links, PaceHistory history, List<PodFact> members) {
-        byPod.keySet().removeAll(links.sound());
+        byPod.keySet()
+                .removeIf(pod ->
+                        links.compared().contains(pod) && !links.degraded().containsKey(pod));
         byPod.replaceAll((_, trial) -> trial.afterBlock(history));
         for (PodFact pod : members) {
             Optional.ofNullable(links.degraded().get(pod.name()))

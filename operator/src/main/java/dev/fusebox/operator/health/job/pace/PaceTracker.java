@@ -39,6 +39,9 @@ public final class PaceTracker {
 
     private static final long LONGEST_RESTART_SECONDS = 12 * Block.SECONDS;
 
+    /** The measured restart may have kept its pods, while a move needs a new one, and its image on another node. */
+    private static final long NEW_POD_SECONDS = Block.SECONDS;
+
     private PaceHistory history;
     private SuspectTracker suspects;
     private final List<Pace.LeftNode> left;
@@ -185,8 +188,8 @@ public final class PaceTracker {
 
     private List<Departures.Candidate> candidates(Scene now) {
         Room room = new Room(now.cluster, now.spec.remediation());
-        double restartSeconds =
-                Math.min(now.lastRestartSeconds.orElse(UNMEASURED_RESTART_SECONDS), LONGEST_RESTART_SECONDS);
+        double restartSeconds = NEW_POD_SECONDS
+                + Math.min(now.lastRestartSeconds.orElse(UNMEASURED_RESTART_SECONDS), LONGEST_RESTART_SECONDS);
         return suspects.all().stream()
                 .filter(suspect -> suspect.kind().isAboutNode())
                 .flatMap(suspect -> now

@@ -8,7 +8,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -38,7 +37,7 @@ public record Actions(
         Map<String, List<String>> probers,
         List<NodeRelease> releases,
         List<NodeNote> notes,
-        Set<String> avoided,
+        List<AvoidedNode> avoided,
         Optional<Instant> withdrawnSince,
         List<HealthEvent> events,
         Optional<Remedy> strongest,
@@ -52,7 +51,7 @@ public record Actions(
             Map.of(),
             List.of(),
             List.of(),
-            Set.of(),
+            List.of(),
             Optional.empty(),
             List.of(),
             Optional.empty(),
@@ -63,6 +62,9 @@ public record Actions(
      * tainted.
      */
     public record NodeRelease(Rule<?, ?> rule, String node, BadNodeMark mark, Reopening reopening) {}
+
+    /** A node to avoid. One that is not {@code urgent} has not slowed the job, and gets only what is left of the quota. */
+    public record AvoidedNode(String node, boolean urgent) {}
 
     /** An event for the record of a node. */
     public record NodeNote(String node, Instant at, NodeRecord.What what) {}

@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -310,10 +309,7 @@ public record RecoveryTable(Set<Rule<?, ?>> rows) {
                 releases,
                 Stream.concat(runsLong ? NodeNotes.ofLongRun(seen) : onNodes.failures.stream(), NodeNotes.ofPace(seen))
                         .toList(),
-                Stream.concat(
-                                SlowJobRule.next(seen).map(one -> one.pod().node()).stream(),
-                                seen.departures().left().stream())
-                        .collect(Collectors.toSet()),
+                SlowJobRule.avoided(seen),
                 runsLong ? Optional.empty() : next.attempts().programAtFaultSince(),
                 events,
                 due.stream().filter(one -> one.rung() != Rung.RESTART).max(Comparator.comparing(Remedy::rung)),

@@ -8,6 +8,7 @@ import dev.fusebox.operator.rules.Removal.Ground;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 
 /**
  * Decides whether a job that works is interrupted, so that a pod leaves a node that slows it down. The constant is a rule
@@ -40,10 +41,20 @@ enum SlowJobRule implements Rule<Observation, Replacement> {
     };
 
     /** Returns the one pod whose node is to be avoided now, so that it can leave. */
-    static Optional<Departures.Candidate> next(Observation seen) {
+    private static Optional<Departures.Candidate> next(Observation seen) {
         return seen.departures().candidates().stream()
                 .filter(candidate -> canLeave(candidate.pod(), seen))
                 .findFirst();
+    }
+
+    /** Returns the nodes to avoid for the sake of a pod that is to leave, or has just left. */
+    static List<Actions.AvoidedNode> avoided(Observation seen) {
+        return Stream.concat(
+                        next(seen).stream()
+                                .map(one -> new Actions.AvoidedNode(
+                                        one.pod().node(), one.gainSeconds().isPresent())),
+                        seen.departures().left().stream().sorted().map(node -> new Actions.AvoidedNode(node, true)))
+                .toList();
     }
 
     /** Returns that pod once its node is avoided, because the new pod would otherwise land there again. */
@@ -62,6 +73,10 @@ enum SlowJobRule implements Rule<Observation, Replacement> {
                 && seen.commands().restarts() == Restarts.ALLOWED
                 && seen.livePods().stream().allMatch(seen.commands()::isSupervised)
                 && !pod.excluded()
+                && seen.nodes()
+                        .named(pod.node())
+                        .filter(node -> node.excluded() || node.controlPlane())
+                        .isEmpty()
                 && WorkloadLimits.canLeaveNode(pod);
     }
 

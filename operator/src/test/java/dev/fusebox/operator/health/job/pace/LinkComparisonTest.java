@@ -67,6 +67,17 @@ class LinkComparisonTest {
     }
 
     @Test
+    void podIsNotSoundIfOnePeerIsBetterOrItsPortIsDown() {
+        Links usual = links(gpu("a", 16), port(100), port(100));
+        Links narrow = links(gpu("a", 8), port(100), port(100));
+        Links portDown = links(gpu("a", 16), port(100));
+        LinkComparison found = LinkComparison.of(Map.of("a", usual, "b", narrow, "c", narrow, "d", portDown));
+
+        assertThat(found.degraded()).isEmpty();
+        assertThat(found.sound()).containsExactly("a");
+    }
+
+    @Test
     void podWithOtherDevicesIsNeitherDegradedNorSound() {
         Links usual = links(gpu("a", 16), gpu("b", 16));
         Links otherModel = links(gpu("a", 8).toBuilder().setModel("10de:20b0").build());

@@ -45,11 +45,11 @@ class SuspectsTest {
                         Suspect.Kind.DEGRADED_LINK,
                         "The PCIe link of device 0000:2a:00.0 has width x8, where most pods have x16.",
                         Optional.of(true)));
-        assertThat(gains().getFirst().orElseThrow()).isCloseTo(600.0 - 120, within(100.0));
+        assertThat(gains().getFirst().orElseThrow()).isCloseTo(600.0 - 120 - 300, within(100.0));
     }
 
     @Test
-    void restartCostsAQuarterOfAnHourUntilOneWasMeasuredAndAtMostAnHour() {
+    void restartCountsAsAQuarterOfAnHourUntilOneWasMeasuredAndAtMostAnHour() {
         degrade("n2");
         double lost = gains().getFirst().orElseThrow() + 120;
 

@@ -46,7 +46,8 @@ record Answers(StoryJob job) {
                 actions.probers().entrySet().stream()
                         .map(probed -> probed.getKey() + " by "
                                 + (probed.getValue().isEmpty() ? "no peer" : String.join(" ", probed.getValue())));
-            case "to avoid" -> actions.avoided().stream().sorted();
+            case "to avoid" ->
+                actions.avoided().stream().map(one -> one.node() + (one.urgent() ? "" : " if the quota allows"));
             case "the incident says" -> actions.strongest().map(Remedy::sentence).stream();
             case "the epoch waits for" -> actions.epochWaitsFor().stream();
             case "events" -> takeEvents();
