@@ -68,8 +68,8 @@ public final class FailureGroupSpec {
     public GroupFate fate = GroupFate.Notify;
 
     @Default("\"Automatic\"")
-    @JsonPropertyDescription(
-            "When the next epoch begins after a burn. Automatic: once minMembers are ready, and no old command under fusebox-run can still run. Manual: the annotation fusebox.dev/resume also needs a new value.")
+    @JsonPropertyDescription("Whether the next epoch begins by itself after a burn. Under Manual, it waits for a new"
+            + " value of the annotation fusebox.dev/resume.")
     public Reform reform = Reform.Automatic;
 
     @Default("{}")

@@ -34,7 +34,7 @@ public final class FailureGroupStatus {
 
     @Min(0)
     @Max(9_007_199_254_740_991L)
-    @JsonPropertyDescription("The group's current attempt to run, from 1. No number is used twice.")
+    @JsonPropertyDescription("The group's current attempt to run, from 1.")
     public Long epoch;
 
     @JsonPropertyDescription("The epoch's state: Forming, Intact or Burnt.")

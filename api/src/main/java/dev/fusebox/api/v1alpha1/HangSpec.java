@@ -18,24 +18,23 @@ public final class HangSpec {
 
     @Min(1)
     @Max(86400)
-    @JsonPropertyDescription("Burns the fuse this long after the last progress, if a member was reported, the job is"
-            + " past its start and the group is not paused. If the ranks point to that member more than 5 s into the"
-            + " pause, the time counts from then. Choose more than the job's longest pause. Without any of the three"
-            + " limits, hangs are only reported. 1 to 86400 s.")
+    @JsonPropertyDescription("The pause after which the fuse may burn, if the job waits for a named member and is past"
+            + " its start. Choose more than the job's longest pause. Without any of the three limits,"
+            + " hangs are only reported. 1 to 86400 s.")
     public Integer burnAfterSeconds;
 
     @Min(1)
     @Max(86400)
-    @JsonPropertyDescription("Burns the fuse once every rank has waited for this long, as with a stuck GPU kernel or"
-            + " link, unless the job is starting or the group is paused. Needs fusebox-run --watch-ranks. Choose more"
-            + " than the job's longest pause. 1 to 86400 s.")
+    @JsonPropertyDescription("The time after which the fuse may burn if every rank waits, as with a stuck GPU kernel"
+            + " or link. Needs fusebox-run --watch-ranks. Choose more than the job's longest pause. 1 to"
+            + " 86400 s.")
     public Integer burnWhenAllWaitAfterSeconds;
 
     @Min(0)
     @Max(86400)
-    @JsonPropertyDescription("Burns the fuse once some rank waits and the job has shown no sign of life for this long,"
-            + " unless the job is starting or the group is paused. A pause that visibly works may take any time. Needs"
-            + " fusebox-run --watch-ranks. The limit grows with the job's own silent pauses, and with a raised"
-            + " collective timeout. 1 to 86400 s, or 0 for never.")
+    @JsonPropertyDescription("The time without a sign of life after which the fuse may burn, if some rank waits. A"
+            + " pause that visibly works may take any time. Needs fusebox-run --watch-ranks in all pods."
+            + " The limit grows with the job's own silent pauses, and with a raised collective timeout."
+            + " 1 to 86400 s, or 0 for never.")
     public Integer burnWhenLifelessAfterSeconds;
 }

@@ -42,8 +42,7 @@ public final class PaceStatus {
     public List<Suspect> suspects;
 
     @Size(max = 16)
-    @JsonPropertyDescription(
-            "For the operator's next leader: the suspected nodes that a pod has left, and will not leave again.")
+    @JsonPropertyDescription("For the operator's next leader: the suspected nodes that a pod has left.")
     public List<LeftNode> leftNodes;
 
     /** A suspected node that a pod has left. */
@@ -100,7 +99,8 @@ public final class PaceStatus {
         @JsonPropertyDescription("The evidence, as a sentence.")
         public String message;
 
-        @JsonPropertyDescription("Whether the job became slower when this began; absent while that is not known.")
+        @JsonPropertyDescription(
+                "Whether Fusebox takes this for the cause of a slowdown; absent while that is not" + " known.")
         public Boolean slowsJob;
     }
 }

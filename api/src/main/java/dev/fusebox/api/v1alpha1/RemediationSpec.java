@@ -33,40 +33,41 @@ public final class RemediationSpec {
     public Mode mode = Mode.Observe;
 
     @Default("\"Restart\"")
-    @JsonPropertyDescription("The repair of a failed pod, unless replace takes its place."
-            + " Each but None first takes a pod of a StatefulSet, Deployment or DaemonSet out of its Services."
-            + " MarkUnready does only that, also for the pods of other operators."
-            + " Restart restarts its containers in place (see fate for side"
-            + " effects), and falls back to Evict if the agent does not answer, the node's Lease is stale, the agent's"
-            + " container has no restart rule, the node has one of nodeConditions, or a device of the pod is"
-            + " unhealthy. Evict and the Restart of a ready pod respect PodDisruptionBudgets; Delete does not.")
+    @JsonPropertyDescription("The repair of a failed pod, unless replace takes its place. A server's pod can first be"
+            + " taken out of its Services, if it belongs to a StatefulSet, Deployment or DaemonSet."
+            + " MarkUnready does only that, for pods of any owner. Restart restarts its containers in"
+            + " place (see fate for side effects), and falls back to Evict where that cannot help. Evict"
+            + " and the Restart of a ready pod respect PodDisruptionBudgets; Delete does not.")
     public PodAction podAction = PodAction.Restart;
 
-    @JsonPropertyDescription(
-            "If true, a pod that terminates on a dead node is deleted by force, so that its controller replaces it. A member on another node must confirm the failure, and the fence time must pass. For clusters without fencing: if the node is only cut off, the program can then run twice, in some cases even under fusebox-run. Has no effect with podAction None or MarkUnready. Off if absent.")
+    @JsonPropertyDescription("If true, a pod that terminates on a dead node may be deleted by force, so that its"
+            + " controller replaces it. A member on another node must confirm the failure, and the fence"
+            + " time must pass. For clusters without fencing: if the node is only cut off, the program"
+            + " can then run twice, in some cases even under fusebox-run. Has no effect with podAction"
+            + " None or MarkUnready. Off if absent.")
     public Boolean forceDelete;
 
-    @JsonPropertyDescription("If true, a DistributedJob under fusebox-run, or a ModelReplica of a LeaderWorkerSet, gets"
-            + " a new pod for each lost one, and podAction, forceDelete and actOnPeersOnly have no effect. A job also"
-            + " leaves a node on which one pod keeps failing, whatever nodeAction says, if the chart allows the"
-            + " taint. A ClusteredService keeps its podAction. In mode Enforce, unless fate is None, a command is"
-            + " killed 30 s after its pod's last contact; longer detection timeouts raise that time. Off if absent.")
+    @JsonPropertyDescription("If true, a DistributedJob under fusebox-run, or a ModelReplica of a LeaderWorkerSet, may"
+            + " get a new pod for a lost one, and podAction, forceDelete and actOnPeersOnly have no"
+            + " effect. A job may also leave a node on which one pod keeps failing, whatever nodeAction"
+            + " says, if the chart allows the taint. A ClusteredService keeps its podAction. In mode"
+            + " Enforce, unless fate is None, a command is killed 30 s after its pod's last contact;"
+            + " longer detection timeouts raise that time. Off if absent.")
     public Boolean replace;
 
     @Min(60)
     @Max(604_800)
-    @JsonPropertyDescription("How long a job under fusebox-run may keep failing without progress before"
-            + " Fusebox gives it up. One that has once run for ten minutes restarts with growing pauses until then. Other"
-            + " rules, such as a fatal exit code or --restarts, can change that time. Applies in every mode. 60 to"
-            + " 604800 s; 3300 if absent.")
+    @JsonPropertyDescription("How long a job with the label fusebox.dev/run may keep failing without progress before"
+            + " Fusebox leaves it to its controller. Other rules, such as a fatal exit code or"
+            + " --restarts, can change that time. Applies in every mode. 60 to 604800 s; 3300 if absent.")
     public Integer maxSecondsWithoutProgress;
 
     @Min(0)
     @Max(604_800)
-    @JsonPropertyDescription("The work that a restart of the job loses, such as the time between its checkpoints. With"
-            + " replace, a job that has become slower is interrupted to leave a degraded node once it has lost more"
-            + " than this and a restart. Under --save-within it counts as 0. If absent, a pod leaves such a node only"
-            + " at a restart that happens anyway. 0 to 604800 s.")
+    @JsonPropertyDescription("The work that a restart of the job loses, such as the time between its checkpoints. A"
+            + " job that has become slower is interrupted to leave a node only once it has lost more"
+            + " than this and a restart. With --save-within in all pods it counts as 0; otherwise, if it"
+            + " is absent, the job is not interrupted for that. 0 to 604800 s.")
     public Integer unsavedWorkSeconds;
 
     @Default("\"None\"")
@@ -78,10 +79,9 @@ public final class RemediationSpec {
     @Min(0)
     @Max(3_600)
     @Default("30")
-    @JsonPropertyDescription("How long the kubelet gets to restart a failed pod's containers before podAction applies;"
-            + " nodeAction and replace do not wait for it. It starts over with each container start. Unless the node is"
-            + " broken, Fusebox also waits for a startup probe, and for the kubelet's back-off until the third restart."
-            + " 0 to 3600 s.")
+    @JsonPropertyDescription("How long a failed pod gets to recover before podAction restarts or removes it;"
+            + " nodeAction and replace do not wait for it. Fusebox can wait longer, as for a startup"
+            + " probe or the kubelet's back-off. 0 to 3600 s.")
     public Integer patienceSeconds = 30;
 
     @JsonPropertyDescription("The template for nodeAction RemediationTemplate.")
@@ -89,16 +89,15 @@ public final class RemediationSpec {
 
     @Size(max = 16)
     @JsonPropertyDescription("Node conditions by which other tools report a fault, such as GpuXidError or"
-            + " KernelDeadlock. When a member fails on a node that has one, podAction Restart evicts it, and nodeAction"
-            + " applies even to a Ready node if the chart's nodeActions.namespaces names this namespace. Under replace,"
-            + " a job's pod also leaves such a node. At most 16.")
+            + " KernelDeadlock. They count as evidence against the node for podAction, nodeAction and"
+            + " replace. nodeAction on a Ready node needs this namespace in the chart's"
+            + " nodeActions.namespaces. At most 16.")
     public List<NodeCondition> nodeConditions;
 
     @Default("\"25%\"")
-    @JsonPropertyDescription("No repair begins while more members are unhealthy, except those of replace and that of an"
-            + " unready, running member which has reported its own failure for ten minutes beside a healthy one."
-            + " Starting members do not count. Those of one node count as one, unless every node has some. 1 to 1000,"
-            + " or 1% to 100% of the members, rounded down and at least 1.")
+    @JsonPropertyDescription("Most repairs wait while more members are unhealthy; those of replace do not. Starting"
+            + " members do not count, and those of one node can count as one. 1 to 1000, or 1% to 100%"
+            + " of the members, rounded down and at least 1.")
     public IntOrString maxUnhealthy = new IntOrString("25%");
 
     @Min(0)
@@ -109,16 +108,17 @@ public final class RemediationSpec {
     public Integer restartDelayMilliseconds = 0;
 
     @Default("false")
-    @JsonPropertyDescription("Allows podAction, except Delete, while Kubernetes sees a healthy pod, if three quarters"
-            + " of the members asked, one each on two to five other nodes, confirm the failure for 30 s, and the"
-            + " operator has not heard the pod for as long.")
+    @JsonPropertyDescription("Lets podAction, except Delete, rest on the peers' evidence while Kubernetes sees a"
+            + " healthy pod. Three quarters of the members asked, one each on two to five other nodes,"
+            + " must confirm the failure for 30 s.")
     public Boolean actOnPeersOnly = false;
 
     @Min(0)
     @Max(1_000)
     @Default("5")
-    @JsonPropertyDescription(
-            "Number of repairs allowed in windowSeconds. After that, none is made until the annotation fusebox.dev/resume has a new value, and the group is Stalled while it needs one; with replace, it only waits for the window to pass. Each agent also counts its own restarts against it. 0 to 1000.")
+    @JsonPropertyDescription("Number of repairs that may begin in windowSeconds; a pod's mark does not count. The next"
+            + " then waits for a new value of the annotation fusebox.dev/resume, or with replace for the"
+            + " window to pass. Each agent also counts its own restarts against it. 0 to 1000.")
     public Integer maxActions = 5;
 
     @Min(1)
@@ -130,15 +130,14 @@ public final class RemediationSpec {
     @Min(0)
     @Max(86_400)
     @Default("60")
-    @JsonPropertyDescription(
-            "Shortest time between two repairs of this group. It does not delay fate RestartContainers. 0 to 86400 s.")
+    @JsonPropertyDescription("Shortest time between the beginnings of two repairs. It delays neither a pod's mark nor"
+            + " fate RestartContainers. 0 to 86400 s.")
     public Integer minIntervalSeconds = 60;
 
     @Min(0)
     @Max(86_400)
     @Default("60")
-    @JsonPropertyDescription(
-            "How long no repair begins after a storm of failures, with the exceptions of maxUnhealthy. 0 to 86400 s.")
+    @JsonPropertyDescription("How long most repairs wait after a storm of failures. 0 to 86400 s.")
     public Integer stormCooldownSeconds = 60;
 
     @Min(0)
