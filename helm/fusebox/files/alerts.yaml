@@ -57,6 +57,13 @@ groups:
     annotations:
       summary: "Group {{ $labels.namespace }}/{{ $labels.group }} has hung for {{ $value | humanizeDuration }}."
       description: "Fusebox ends the hang only under a limit in detection.hang. See what the job waits for: kubectl fusebox why {{ $labels.group }} -n {{ $labels.namespace }}"
+  - alert: FuseboxJobSlower
+    # The metric exists only once the job has been slower for half an hour, so the alert does not wait again.
+    expr: label_replace(fusebox_failuregroup_slowdown_ratio - 1, "namespace", "$1", "exported_namespace", "(.+)")
+    labels: {severity: warning}
+    annotations:
+      summary: "The job of group {{ $labels.namespace }}/{{ $labels.group }} takes {{ $value | humanizePercentage }} longer than usual."
+      description: "See since when, what that has cost, and the suspects: kubectl fusebox why {{ $labels.group }} -n {{ $labels.namespace }}. If the new pace is intended, accept it with kubectl fusebox resume."
   - alert: FuseboxLinkBroken
     expr: label_replace(fusebox_failuregroup_condition{condition="LinksHealthy"} == 0, "namespace", "$1", "exported_namespace", "(.+)")
     for: 2m

@@ -255,3 +255,17 @@ tests:
         summary: "Fusebox has repaired a pod or node of group team/store in the last 15 minutes."
         description: "See what failed, and what Fusebox did: kubectl fusebox why store -n team"
   - {eval_time: 25m, alertname: FuseboxRepairMade, exp_alerts: []}
+- name: a slower job fires an alert at once, which ends with the slowdown
+  interval: 1m
+  input_series:
+  - {series: 'fusebox_failuregroup_slowdown_ratio{namespace="fusebox-system",exported_namespace="team",group="train"}', values: "_x3 1.25x5 stale"}
+  alert_rule_test:
+  - {eval_time: 2m, alertname: FuseboxJobSlower, exp_alerts: []}
+  - eval_time: 3m
+    alertname: FuseboxJobSlower
+    exp_alerts:
+    - exp_labels: {severity: warning, namespace: team, exported_namespace: team, group: train}
+      exp_annotations:
+        summary: "The job of group team/train takes 25% longer than usual."
+        description: "See since when, what that has cost, and the suspects: kubectl fusebox why train -n team. If the new pace is intended, accept it with kubectl fusebox resume."
+  - {eval_time: 10m, alertname: FuseboxJobSlower, exp_alerts: []}
