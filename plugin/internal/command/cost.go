@@ -9,13 +9,13 @@ import (
 func newCost(s *session) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "cost [GROUP]",
-		Short: "Show the time that failures have cost jobs and model servers, and their goodput",
+		Short: "Show the time that failures and slowdowns have cost jobs and model servers, and their goodput",
 		Args:  optionalGroup,
 	}
 	format := addOutputFlag(cmd)
 	acceptAllNamespaces(cmd)
 	return s.withGroups(cmd, func(selected selection) error {
-		s.noteMissingOperator(cmd.Context(), selected.client)
+		s.noteMissingOperator(cmd.Context(), selected.client, selected.scope.Namespace)
 		return format.print(s.Out, summary.NewCost(selected.groups, s.view(selected.scope)))
 	})
 }

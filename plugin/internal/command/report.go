@@ -56,7 +56,7 @@ func (s *session) readReport(ctx context.Context, args []string, incident string
 	} else if err != nil {
 		return facts.Report{}, err
 	}
-	if client.LacksOperator(ctx) {
+	if client.LacksOperator(ctx, group.Namespace) {
 		s.note(noOperator)
 		notices = append(notices, facts.Notice{Code: facts.NoOperator})
 	}

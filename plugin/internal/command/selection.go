@@ -77,11 +77,11 @@ func (s *session) withOneGroup(cmd *cobra.Command, run func(selection) error) *c
 	return cmd
 }
 
-const noOperator = "no replica of the operator is ready, so the status may be out of date; run kubectl fusebox check"
+const noOperator = "the operator is not ready, or the agents cannot reach it, so the status may be out of date; run kubectl fusebox check"
 
 // noteMissingOperator warns the reader of a status that nothing keeps current.
-func (s *session) noteMissingOperator(ctx context.Context, client *cluster.Client) {
-	if client.LacksOperator(ctx) {
+func (s *session) noteMissingOperator(ctx context.Context, client *cluster.Client, namespace string) {
+	if client.LacksOperator(ctx, namespace) {
 		s.note(noOperator)
 	}
 }

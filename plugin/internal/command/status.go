@@ -31,10 +31,10 @@ Without a GROUP and -n, it also lists the nodes on which jobs have failed, if yo
 	acceptAllNamespaces(cmd)
 	return s.withGroups(cmd, func(selected selection) error {
 		if *watch {
-			nodes, operator := live.NewNodes(selected.client), live.NewOperator(selected.client)
+			nodes, operator := live.NewNodes(selected.client), live.NewOperator(selected.client, selected.scope.Namespace)
 			return (&statusWatch{session: s, selection: selected, format: format, nodes: nodes, operator: operator}).run(cmd.Context())
 		}
-		s.noteMissingOperator(cmd.Context(), selected.client)
+		s.noteMissingOperator(cmd.Context(), selected.client, selected.scope.Namespace)
 		status := summary.NewStatus(selected.groups, s.view(selected.scope))
 		if selected.scope.All {
 			var err error

@@ -42,7 +42,7 @@ func newWhy(s *session) *cobra.Command {
 		if err != nil {
 			s.note("the events of %s are left out: %s", groups[0].FullName(), describe(err))
 		}
-		s.noteMissingOperator(cmd.Context(), client)
+		s.noteMissingOperator(cmd.Context(), client, groups[0].Namespace)
 		why := summary.NewWhy(groups[0], events, s.view(scope)).After(groups[1:])
 		why.Texts = client.ReadTexts(cmd.Context(), groups[0].Namespace, groups[0].Texts())
 		if err == nil && groups[0].LacksPods() {

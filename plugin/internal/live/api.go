@@ -28,6 +28,7 @@ type api interface {
 	pods(namespace, selector string) collection
 	nodes() collection
 	operators() collection
+	agentsLackOperator(ctx context.Context, namespace string) bool
 	// view returns the HTTP status and the body of an agent's /v1/view.
 	view(ctx context.Context, namespace string, pod facts.Pod) (int, json.RawMessage, error)
 	text(ctx context.Context, namespace string, wanted summary.Text) summary.Text
@@ -93,6 +94,10 @@ func (k *kubernetesAPI) pods(namespace, selector string) collection {
 func (k *kubernetesAPI) nodes() collection { return nodesOf(k.client) }
 
 func (k *kubernetesAPI) operators() collection { return operatorsOf(k.client) }
+
+func (k *kubernetesAPI) agentsLackOperator(ctx context.Context, namespace string) bool {
+	return k.client.AgentsLackOperator(ctx, namespace)
+}
 
 func (k *kubernetesAPI) view(ctx context.Context, namespace string, pod facts.Pod) (int, json.RawMessage, error) {
 	target := k.client.Core.RESTClient().Get().Namespace(namespace).Resource("pods").

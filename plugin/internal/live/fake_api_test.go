@@ -84,6 +84,8 @@ func (f *fakeAPI) groups(string) collection { return f.pods("", "") }
 func (f *fakeAPI) nodes() collection { return f.pods("", "nodes") }
 
 // operators refuses every request, as for most accounts, and counts none.
+func (f *fakeAPI) agentsLackOperator(context.Context, string) bool { return false }
+
 func (f *fakeAPI) operators() collection {
 	return collection{list: func(context.Context, metav1.ListOptions) (runtime.Object, error) {
 		return nil, apierrors.NewForbidden(cluster.Deployments.GroupResource(), "", nil)

@@ -54,8 +54,9 @@ func New(config *rest.Config, kubeContext string, scope cluster.Scope) (*Feed, e
 }
 
 func newFeed(api api, kubeContext string, scope cluster.Scope) *Feed {
+	askAgents := func(ctx context.Context) bool { return api.agentsLackOperator(ctx, scope.Namespace) }
 	f := &Feed{
-		api: api, kubeContext: kubeContext, operator: newOperator(api.operators()), pollLimit: rate.NewLimiter(pollsPerSecond, 1),
+		api: api, kubeContext: kubeContext, operator: newOperator(api.operators(), askAgents), pollLimit: rate.NewLimiter(pollsPerSecond, 1),
 		readers: map[string]int{}, members: map[string]*members{},
 	}
 	f.namespace.Store(new(scope.ListNamespace()))

@@ -99,3 +99,11 @@ def test_stored_incident_with_only_a_cause_names_the_member_until_the_status_has
     group["status"] = scenes.status_of(scenes.recovered())
     api.changed("failuregroups", group)
     expect(page.locator("[data-event=FirstNotified]")).to_be_visible()
+
+
+def test_tenants_overview_says_so_while_the_agents_reach_no_operator(api, dashboard, page):
+    add_job(api, scenes.calm())
+    api.state |= {"own_namespace": "ml", "current_namespace": "ml"}
+    api.state["metrics"] = dict.fromkeys(api.state["views"], "fusebox_operator_attached 0.0\n")
+    page.goto(dashboard())
+    expect(notice(page, "NoOperator")).to_be_visible()

@@ -34,13 +34,30 @@ def test_status_names_the_paused_groups_with_their_reasons(program):
 
 @pytest.mark.parametrize("command", ["status", "why a/first", "cost", "report a/first --file -"])
 def test_command_says_so_when_no_operator_keeps_the_status_current(program, command):
-    words = "no replica of the operator is ready, so the status may be out of date"
+    words = "the operator is not ready, or the agents cannot reach it, so the status may be out of date"
     assert words not in program.run(*command.split()).stderr
     program.state["deployments"][0]["status"] = {}
     done = program.run(*command.split())
     assert (done.returncode, words in done.stderr) == (0, True)
     program.state["forbidden"] = ["deployments"]
     assert words not in program.run(*command.split()).stderr
+
+
+@pytest.mark.parametrize("command", ["status -n a", "why a/first", "cost -n a", "report a/first --file -"])
+def test_tenant_is_warned_if_two_agents_lack_the_operator_and_none_reaches_it(program, command):
+    program.state["own_namespace"] = "a"
+    for rank in range(3):
+        program.add("pods", f"a/{rank}", spec={"containers": [{"name": "fusebox-agent"}]}, status={"phase": "Running"})
+
+    def warns(*attached):
+        program.state["metrics"] = {f"a/{i}": f"fusebox_operator_attached {each}\n" for i, each in enumerate(attached)}
+        done = program.run(*command.split())
+        assert done.returncode == 0, done.stderr
+        return "the status may be out of date" in done.stderr
+
+    assert [warns(0.0, 0.0), warns(0.0, 0.0, 1.0), warns(0.0), warns()] == [True, False, False, False]
+    program.state["forbidden"] = ["pods/proxy"]
+    assert not warns(0.0, 0.0)
 
 
 @pytest.mark.parametrize("selected", [1, 2])

@@ -24,7 +24,7 @@ const WORDS = {
     "The CustomResourceDefinition of FailureGroups is missing. Install the chart, and the page goes on by itself.",
   ],
   NoOperator: [
-    "No replica of the operator is ready, so the status may be out of date.",
+    "The operator is not ready, or the agents cannot reach it, so the status may be out of date.",
     "Agents still notify each other, but nothing is repaired. Run kubectl fusebox check.",
   ],
   GroupsForbidden: [
