@@ -72,7 +72,9 @@ record Headlines(GroupState state, List<IncidentStatus> incidents) {
     private String members() {
         int healthy = state.healthy();
         if (ReadyCondition.lacksOnlyNewPods(state)) {
-            return "A pod is yet to be created, and no member has failed.";
+            return state.availability().wanted().isPresent()
+                    ? "A pod is yet to be created, and no member has failed."
+                    : "A pod is ending or has gone, and no member has failed.";
         }
         return switch (state.fuse()) {
             case INTACT ->

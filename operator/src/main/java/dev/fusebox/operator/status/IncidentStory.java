@@ -19,7 +19,11 @@ import java.util.stream.Stream;
  * blocks it, and when the group was whole again. The plugin and the page print this text. All times count from the first
  * sign of the failure. Pure.
  */
-record IncidentStory(IncidentStatus incident, GroupState state) {
+record IncidentStory(IncidentStatus incident, boolean ofService, Attempts attempts) {
+    IncidentStory(IncidentStatus incident, GroupState state) {
+        this(incident, state.isService(), state.attempts());
+    }
+
     String text() {
         return Stream.of(Optional.of(failure()), notification(), streak(), repair(), rung(), ending())
                 .flatMap(Optional::stream)
@@ -77,7 +81,7 @@ record IncidentStory(IncidentStatus incident, GroupState state) {
     private Optional<String> repair() {
         Optional<String> blocked = Stream.of(Reason.values())
                 .filter(reason -> reason.text().equals(incident.result) && !isOver())
-                .map(reason -> "No repair so far: " + reason.message())
+                .map(IncidentStory::blocked)
                 .findFirst();
         return Stream.of(Action.Kind.values())
                 .filter(kind -> kind != Action.Kind.NONE
@@ -86,6 +90,13 @@ record IncidentStory(IncidentStatus incident, GroupState state) {
                 .findFirst()
                 .or(() -> blocked)
                 .or(() -> Optional.of("Fusebox made no repair").filter(_ -> rung().isEmpty() && !isOver()));
+    }
+
+    /** In the mode Observe no repair is pending, so the story neither awaits one nor gives advice. */
+    private static String blocked(Reason reason) {
+        return reason == Reason.MODE_OBSERVE
+                ? "Fusebox made no repair, because this group asks only for notifications (mode Observe)"
+                : "No repair so far: " + reason.message();
     }
 
     private String repair(Action.Kind kind) {
@@ -109,7 +120,7 @@ record IncidentStory(IncidentStatus incident, GroupState state) {
     /** The story of a service ends with the time for which its failed pod got traffic. */
     private Optional<String> ending() {
         Optional<String> whole = timeUntil(TimelineEvent.WHOLE);
-        if (!state.isService()) {
+        if (!ofService) {
             return whole.map(time -> "The group was whole again after " + time);
         }
         Optional<String> served = whole.map(time -> "All members served again after " + time);
@@ -145,9 +156,7 @@ record IncidentStory(IncidentStatus incident, GroupState state) {
 
     /** A service has no job whose attempts could be counted. */
     private Optional<Attempts.Entry> attempt() {
-        return Optional.ofNullable(incident.epoch)
-                .filter(_ -> !state.isService())
-                .flatMap(state.attempts()::of);
+        return Optional.ofNullable(incident.epoch).filter(_ -> !ofService).flatMap(attempts::of);
     }
 
     /** The last progress before a failure is no sign of it, except in a hang. */

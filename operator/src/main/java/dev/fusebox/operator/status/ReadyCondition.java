@@ -38,10 +38,7 @@ final class ReadyCondition {
             case FORMING ->
                 ConditionDraft.no(ConditionReason.READY, ConditionReason.FORMING, ConditionComposer.waiting(state));
             case BURNT ->
-                ConditionDraft.no(
-                        ConditionReason.READY,
-                        ConditionReason.BURNT,
-                        "Epoch " + state.epoch() + " is burnt. " + ConditionComposer.waiting(state));
+                ConditionDraft.no(ConditionReason.READY, ConditionReason.BURNT, ConditionComposer.waiting(state));
             case NONE -> withoutEpoch(state);
         };
     }
@@ -139,9 +136,13 @@ final class ReadyCondition {
         return Math.max(expected(state), state.availability().wanted().orElse(0));
     }
 
-    /** Returns whether the group lacks only pods that are yet to be created as planned, as in a rollout. */
+    /**
+     * Returns whether the group is short of pods although none has failed: in a rollout, or between the deletion of a
+     * job's first pod and the burn.
+     */
     static boolean lacksOnlyNewPods(GroupState state) {
-        return state.availability().wanted().orElse(0) > state.selected().size()
+        int wanted = state.isService() ? state.availability().wanted().orElse(0) : wanted(state);
+        return wanted > state.selected().size()
                 && state.fuse() == Fuse.INTACT
                 && state.healthy() == state.selected().size()
                 && !state.availability().afterFailure();
