@@ -2,7 +2,7 @@ import { deepStrictEqual as equal } from "node:assert";
 import { test } from "node:test";
 import { goodput, lifeOf, lostText } from "../static/model/life.js";
 import { lossesByJob, lossesByNode, overallFinding, rowsOf } from "../static/model/overview.js";
-import { repeatedSteps, waterfall } from "../static/model/timeline.js";
+import { notificationOf, repeatedSteps, waterfall } from "../static/model/timeline.js";
 import { freeze, intact, time, troubled } from "./samples.js";
 
 const NOW = 110_000;
@@ -76,6 +76,17 @@ test("the time between the last step and the failure is detection only in a hang
     ["Killed", "Hung"].map((how) => waterfall(freeze(0, { how, timeline }))[1]?.phase),
     ["unfinished", "detection"],
   );
+});
+
+test("the time until the notification counts from a point that the timeline shows", () => {
+  /** @param {string} how @param {string[]} events */
+  const origin = (how, ...events) => {
+    const timeline = [...events, "FirstNotified"].map((event, index) => ({ event, milliseconds: index }));
+    return notificationOf(freeze(0, { how, timeline, notifiedMembers: 2 }))?.origin;
+  };
+  equal(origin("Killed", "LastProgress", "LastHeard"), "the failed member's last sign of life");
+  equal(origin("Hung", "LastProgress", "HangReported"), "the last progress");
+  equal(origin("Unhealthy"), "the detection");
 });
 
 test("repeated steps include the one at which the job resumed", () => {

@@ -94,6 +94,10 @@ def test_survivors_show_the_notification_and_a_second_member_can_fail_before_bot
     expect(page.locator("#notified")).to_contain_text("Fusebox notified 5 other members within")
     assert page.evaluate(LARGEST_TEXT) == page.locator("#notified strong").inner_text()
     expect(page.locator("#incident")).to_contain_text(f"notified within {page.evaluate(LARGEST_TEXT)}.")
+    expect(page.locator("#notified")).to_contain_text("last sign of life")
+    expect(page.locator(".demo")).to_contain_text("until you press Heal all")
+    expect(page.locator("#incident")).to_contain_text("Fusebox made no repair, because")
+    assert not re.search("Recovery|Enforce|is burnt", page.locator("main").inner_text())
 
     web_demo.press(page, "kill", "trainer-5")
     expect(page.locator("#headline")).to_have_text(re.compile("trainer-2 froze, and trainer-5 "))

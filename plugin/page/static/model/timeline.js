@@ -31,6 +31,17 @@ const LABELS = {
 };
 
 /**
+ * What the time until the notification counts from, by the event that first showed the failure.
+ * @type {Record<string, string>}
+ */
+const ORIGINS = {
+  LastHeard: "the failed member's last sign of life",
+  CommandFailed: "the failure of the command",
+  LastProgress: "the last progress",
+  HangReported: "the report of the hang",
+};
+
+/**
  * Milliseconds from the timeline's first point to an event.
  * @param {Incident} incident
  * @param {string} event
@@ -49,9 +60,13 @@ export function spanOf(incident) {
   const recorded = offsetOf(incident, "Recorded") ?? 0;
   const start = Date.parse(incident.at) - recorded;
   const burn = start + (offsetOf(incident, "LastNotified") ?? offsetOf(incident, "FirstNotified") ?? recorded);
-  const firstSign = incident.timeline?.find(({ event }) => event !== "LastProgress" || incident.how === "Hung");
-  const failure = Math.min(burn, start + (firstSign?.milliseconds ?? 0));
+  const failure = Math.min(burn, start + (firstSign(incident)?.milliseconds ?? 0));
   return { start, failure, burn, end: start + (incident.timeline?.at(-1)?.milliseconds ?? 0) };
+}
+
+/** @param {Incident} incident */
+function firstSign({ timeline, how }) {
+  return timeline?.find(({ event }) => event !== "LastProgress" || how === "Hung");
 }
 
 /**
@@ -94,7 +109,7 @@ export function isInterrupted(status) {
 }
 
 /**
- * How many members were notified, and how fast; undefined if the incident does not say.
+ * How many members were notified, how fast, and from when that counts; undefined if the incident does not say.
  * @param {Incident} incident
  */
 export function notificationOf(incident) {
@@ -103,7 +118,8 @@ export function notificationOf(incident) {
   const { failure, burn } = spanOf(incident);
   const { how, names } = failureOf(incident);
   const members = count(notifiedMembers, names.length > 0 && how !== "LinkBroken" ? "other member" : "member");
-  return { members, time: duration(Math.max(1, burn - failure)) };
+  const origin = lookUp(ORIGINS, firstSign(incident)?.event) ?? "the detection";
+  return { members, time: duration(Math.max(1, burn - failure)), origin };
 }
 
 /**

@@ -26,6 +26,7 @@ export function demoBar(facts, members, controls) {
   if (!actions?.length || !target) return undefined;
   /** @param {{target: HTMLSelectElement}} event */
   const onchange = (event) => controls.set({ target: event.target.value });
+  const hint = actions.includes("heal") && "A broken member stays down until you press Heal all.";
   return h(
     "section.demo",
     { "aria-label": "Faults" },
@@ -51,6 +52,6 @@ export function demoBar(facts, members, controls) {
         label,
       );
     }),
-    h("span.muted", { role: "status" }, controls.refusal || busy),
+    h("span.muted", { role: "status" }, controls.refusal || busy || hint),
   );
 }

@@ -74,7 +74,7 @@ function timeline(incident) {
       {},
       failure > start && h("li", {}, h("span.swatch.unfinished"), "Unfinished work"),
       burn > failure && h("li", {}, h("span.swatch.detection"), `Until all were notified: ${duration(burn - failure)}`),
-      end > burn && h("li", {}, h("span.swatch.restart"), "Recovery"),
+      end > burn && h("li", {}, h("span.swatch.restart"), "After the notification"),
     ),
   ];
 }

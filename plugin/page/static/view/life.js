@@ -19,7 +19,7 @@ const LABELS = {
   work: "Work",
   unfinished: "Unfinished work",
   detection: "Detection",
-  restart: "Recovery",
+  restart: "Waiting to resume",
   hang: "Hang",
   unknown: "Not recorded",
 };
