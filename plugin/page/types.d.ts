@@ -96,6 +96,7 @@ interface Status {
   incidents?: Incident[];
   suspects?: Suspect[];
   hang?: Hang;
+  pace?: Pace;
   runTime?: { since?: string; seconds?: number; earlierLostSeconds?: number };
   timeLost?: {
     interruptions?: number;
@@ -147,6 +148,24 @@ interface Suspect {
   votes?: number;
   observers?: number;
   blockedBy?: string;
+}
+
+interface Pace {
+  unit?: string;
+  usualMicroseconds?: number;
+  /** Present while the job is slower than usual. */
+  slowdown?: { since?: string; microseconds?: number; lostSeconds?: number };
+  /** No part of timeLost. */
+  lostSeconds?: number;
+  suspects?: SlowSuspect[];
+}
+
+interface SlowSuspect {
+  pod?: string;
+  node?: string;
+  reason?: string;
+  message?: string;
+  slowsJob?: boolean;
 }
 
 interface HangLimits {

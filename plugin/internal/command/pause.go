@@ -38,16 +38,21 @@ func newResume(s *session) *cobra.Command {
 		Use:   "resume (GROUP | --all)",
 		Short: "End all pauses of a group, and let it continue if it needs manual action",
 	}
-	cmd.Long = cmd.Short + ".\nresume --all only ends pauses: a group that needs manual action must be named."
+	cmd.Long = cmd.Short + ".\nIf the job is slower than usual, resume also accepts its present pace." +
+		"\nresume --all only ends pauses: a group that needs manual action, or is slower, must be named."
 	return s.changeGroups(cmd, func(selected selection, group *summary.Group) (string, error) {
 		now := time.Now().UTC().Format(time.RFC3339)
 		// The operator warns if a pause disappears while this annotation stays the same.
 		annotations := fmt.Sprintf(`"fusebox.dev/unpaused":%q`, now)
+		line := patched(group)
 		if selected.scope.Name != "" {
 			annotations += fmt.Sprintf(`,"fusebox.dev/resume":%q`, now)
+			if group.IsSlower() {
+				line += "; its present pace of " + group.PresentPace() + " is accepted as the usual one"
+			}
 		}
 		patch := `{"metadata":{"annotations":{` + annotations + `}},"spec":{"remediation":{"pauseRequests":[]}}}`
-		return patched(group), selected.client.PatchPauses(cmd.Context(), group, types.MergePatchType, []byte(patch))
+		return line, selected.client.PatchPauses(cmd.Context(), group, types.MergePatchType, []byte(patch))
 	})
 }
 

@@ -27,6 +27,8 @@ type loss struct {
 	// Hangs and HungSeconds count the reported hangs without a burn, also one that has not ended.
 	Hangs       int64 `json:"hangs,omitempty"`
 	HungSeconds int64 `json:"hungSeconds,omitempty"`
+	// SlowSeconds is what slowdowns have cost, also one that has not ended.
+	SlowSeconds int64 `json:"slowSeconds,omitempty"`
 	// LowerLimit says that the job's progress was not seen around some interruption.
 	LowerLimit bool `json:"lowerLimit,omitempty"`
 	// Goodput is the share of the run time that was not lost, from 0 to 1. It is nil without a run time.
@@ -40,6 +42,7 @@ type costRow struct {
 	LastSeconds      int64     `json:"lastSeconds"`
 	InterruptedSince time.Time `json:"interruptedSince,omitzero"`
 	HungSince        time.Time `json:"hungSince,omitzero"`
+	Pace             pace      `json:"pace,omitzero"`
 }
 
 // interruption is one that has not ended.
@@ -75,20 +78,22 @@ func NewCost(groups []Group, view View) Cost {
 		run := float64(runTime.Seconds) + view.secondsSince(runTime.Since)
 		lost := float64(timeLost.Seconds-runTime.EarlierLostSeconds) + view.secondsSince(timeLost.Ongoing.Since)
 		hung := float64(timeLost.Hangs.Seconds) + view.secondsSince(g.Status.Hang.Since)
-		lost = max(0, min(lost+hung, run))
+		lost = max(0, min(lost+hung+float64(g.Status.Pace.LostSeconds), run))
 		allRun, allLost = allRun+run, allLost+lost
 		own := loss{
 			Interruptions: timeLost.Interruptions, Seconds: timeLost.Seconds, MemberSeconds: timeLost.MemberSeconds,
-			Hangs: timeLost.Hangs.Count, HungSeconds: int64(hung), LowerLimit: g.hasUnmeasuredLoss(), Goodput: goodput(run, lost),
+			Hangs: timeLost.Hangs.Count, HungSeconds: int64(hung), SlowSeconds: g.Status.Pace.LostSeconds,
+			LowerLimit: g.hasUnmeasuredLoss(), Goodput: goodput(run, lost),
 		}
 		if !g.Status.Hang.Since.IsZero() {
 			own.Hangs++
 		}
-		row := costRow{g.Namespace, g.Name, own, timeLost.LastSeconds, timeLost.Ongoing.Since, g.Status.Hang.Since}
+		row := costRow{g.Namespace, g.Name, own, timeLost.LastSeconds, timeLost.Ongoing.Since, g.Status.Hang.Since, g.Status.Pace}
 		row.addOngoing(timeLost.Ongoing, timeLost.Remainder, view)
 		cost.Groups = append(cost.Groups, row)
 		cost.Total.Hangs += row.Hangs
 		cost.Total.HungSeconds += row.HungSeconds
+		cost.Total.SlowSeconds += row.SlowSeconds
 		cost.Total.LowerLimit = cost.Total.LowerLimit || row.LowerLimit
 		cost.Total.Interruptions += row.Interruptions
 		cost.Total.Seconds += row.Seconds
@@ -116,21 +121,21 @@ func goodput(run, lost float64) *float64 {
 	return new((run - lost) / run)
 }
 
-// Text is a table. It has the column GOODPUT if any group has a run time, and HUNG if any has hung.
+// Text is a table. It has the columns HUNG, SLOWDOWNS, GOODPUT and PACE only if some group has such a figure.
 func (c Cost) Text() string {
 	if len(c.Groups) == 0 {
 		return cmp.Or(c.notes(), c.view.NoGroups())
 	}
-	rows := [][]string{{"GROUP", "INTERRUPTIONS", "LAST", "TOTAL", "TOTAL x MEMBERS", "HUNG", "GOODPUT", "INTERRUPTED SINCE"}}
+	rows := [][]string{{"GROUP", "INTERRUPTIONS", "LAST", "TOTAL", "TOTAL x MEMBERS", "HUNG", "SLOWDOWNS", "GOODPUT", "PACE", "INTERRUPTED SINCE"}}
 	for _, g := range c.Groups {
 		since := ""
 		if !g.InterruptedSince.IsZero() {
 			since = g.InterruptedSince.Format(time.RFC3339)
 		}
-		rows = append(rows, g.cells(g.Namespace+"/"+g.Name, clock(g.LastSeconds), since))
+		rows = append(rows, g.cells(g.Namespace+"/"+g.Name, clock(g.LastSeconds), g.Pace.present(), since))
 	}
 	if len(c.Groups) > 1 {
-		rows = append(rows, c.Total.cells("all groups", "", ""))
+		rows = append(rows, c.Total.cells("all groups", "", "", ""))
 	}
 	if c.Total.Goodput == nil {
 		dropColumn(rows, "GOODPUT")
@@ -138,7 +143,13 @@ func (c Cost) Text() string {
 	if c.Total.Hangs == 0 {
 		dropColumn(rows, "HUNG")
 	}
-	return terminal.Table(rows) + c.notes()
+	if c.Total.SlowSeconds == 0 {
+		dropColumn(rows, "SLOWDOWNS")
+	}
+	if !slices.ContainsFunc(c.Groups, func(g costRow) bool { return g.Pace.present() != "" }) {
+		dropColumn(rows, "PACE")
+	}
+	return terminal.Table(rows) + c.notes() + c.slowdowns()
 }
 
 func dropColumn(rows [][]string, title string) {
@@ -171,13 +182,27 @@ func (c Cost) notes() string {
 	return text.String()
 }
 
-func (l loss) cells(name, last, since string) []string {
+// slowdowns has a section for each job that is slower, or has a suspect.
+func (c Cost) slowdowns() string {
+	var text strings.Builder
+	for _, g := range c.Groups {
+		if name := g.Namespace + "/" + g.Name; g.Pace.Slowdown != nil || len(g.Pace.Suspects) > 0 {
+			text.WriteString("\nthe pace of " + name + ":\n" + g.Pace.text(name, c.view.Width))
+		}
+	}
+	return text.String()
+}
+
+func (l loss) cells(name, last, present, since string) []string {
 	share := "unknown"
 	if l.Goodput != nil {
 		// The figure is rounded down, so that 100% means no loss.
 		share = fmt.Sprintf("%.1f%%", math.Floor(*l.Goodput*1000)/10)
 	}
-	return []string{name, fmt.Sprint(l.Interruptions), last, clock(l.Seconds), clock(l.MemberSeconds), clock(l.HungSeconds), share, since}
+	return []string{
+		name, fmt.Sprint(l.Interruptions), last, clock(l.Seconds), clock(l.MemberSeconds), clock(l.HungSeconds),
+		clock(l.SlowSeconds), share, present, since,
+	}
 }
 
 func clock(seconds int64) string {

@@ -25,7 +25,7 @@ func TestGoodputIsTheShareOfTheRunTimeThatWasNotLost(t *testing.T) {
 		if err := json.Unmarshal([]byte("{"+status+"}"), &group.Status); err != nil {
 			t.Fatal(err)
 		}
-		if got := NewCost([]Group{group}, View{Now: now}).Groups[0].cells("", "", "")[6]; got != want {
+		if got := NewCost([]Group{group}, View{Now: now}).Groups[0].cells("", "", "", "")[7]; got != want {
 			t.Errorf("%s: got %s, want %s", status, got, want)
 		}
 	}

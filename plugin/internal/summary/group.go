@@ -44,6 +44,7 @@ type Group struct {
 			MeasuredInterruptions                              int64
 			Hangs                                              struct{ Count, Seconds int64 }
 		}
+		Pace    pace
 		RunTime struct {
 			Since                       time.Time
 			Seconds, EarlierLostSeconds int64

@@ -20,6 +20,7 @@ const (
 var entryWords = map[string]string{
 	"Crash": "crash", "Hang": "hang", "BrokenLink": "broken link", "LostPod": "lost pod", "RefusedPod": "pod not started",
 	"Unready": "node unready", "Left": "pod moved away", "NoRoom": "reopened for lack of room", "Worked": "job ran an hour",
+	"Slow": "slowed a job", "SoundLinks": "links sound again",
 }
 
 // nodesText is a table of the first nodes, with the commands that clear them. It is empty without nodes.

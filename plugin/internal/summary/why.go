@@ -139,6 +139,9 @@ func (w Why) progress() []string {
 		return nil
 	}
 	sections := []string{"whether it makes progress:\n" + w.conditions("ApplicationProgressing")}
+	if text := w.group.Status.Pace.text(w.group.FullName(), w.view.Width); text != "" {
+		sections = append(sections, "its pace:\n"+text)
+	}
 	hang, pod := w.group.Status.Hang, ""
 	if len(hang.Pods) > 0 {
 		pod = hang.Pods[0]

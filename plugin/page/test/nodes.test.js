@@ -24,6 +24,13 @@ test("an avoided node is not counted as closed, and a cleared one is not counted
   equal(stateCounts(worstFirst(withMessage(facts, { now: time(11), nodes: { d: null } }).nodes)), "1 avoided, 2 open");
 });
 
+test("entries about a job's pace have plain words", () => {
+  equal(
+    ["Slow", "SoundLinks"].map((what) => entryText({ at: time(1), what })),
+    ["The node slowed a job", "Its links were sound again"],
+  );
+});
+
 test("an entry of an earlier boot says so, and an unknown one is shown as it is", () => {
   equal(entryText({ at: time(1), what: "Hang", earlierBoot: true }), "A rank hung before a reboot");
   equal(entryText({ at: time(1), what: "constructor" }), "constructor");

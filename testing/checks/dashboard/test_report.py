@@ -45,6 +45,13 @@ def test_report_shows_a_hang_without_an_incident_and_without_the_right_to_list_p
     expect(notice(page, "PodsForbidden")).to_be_visible()
 
 
+def test_report_of_a_slower_job_has_its_pace_and_suspects(api, run_plugin, page, tmp_path):
+    add_job(api, scenes.slower())
+    open_offline(page, tmp_path / run_plugin("report", "ml/trainer").stdout.split()[-1])
+    expect(page.locator("#pace")).to_contain_text("per step, 25 % longer")
+    expect(page.locator("[data-suspect=trainer-3]")).to_contain_text("8 lanes wide")
+
+
 def test_report_says_so_when_it_replaces_a_file(api, run_plugin):
     add_job(api, scenes.recovered())
     first, second = (run_plugin("report", "ml/trainer", "--file=a.html").stdout for _ in range(2))

@@ -136,6 +136,22 @@ def broken_link() -> Json:
     return message
 
 
+def slower() -> Json:
+    message = calm()
+    status = status_of(message)
+    link = "Its PCIe link is 8 lanes wide, and that of 5 other pods 16."
+    suspects = [
+        {"pod": VICTIM, "node": "gpu-2", "reason": "DegradedLink", "message": link, "slowsJob": True},
+        {"pod": "trainer-4", "node": "gpu-3", "reason": "NewNode", "message": "Its node joined when the pace fell."},
+    ]
+    slowdown = {"since": ago(3600), "microseconds": 1_500_000, "lostSeconds": 720}
+    pace = {"unit": "Step", "usualMicroseconds": 1_200_000, "slowdown": slowdown, "lostSeconds": 1800}
+    status.update(pace=pace | {"suspects": suspects}, runTime={"since": ago(36_000)})
+    text = f"The job is 25 % slower than usual, probably because of {VICTIM}."
+    status["problems"] = [problem("Warning", "MemberStraggles", text, condition="ApplicationProgressing")]
+    return message
+
+
 def wrongly_wrapped() -> Json:
     message = calm()
     text = "Container trainer holds the devices, but its command is not wrapped. Its crash restarts nothing."
@@ -199,6 +215,7 @@ def hostile() -> Json:
     status["incidents"][0].update(cause=HOSTILE, message=HOSTILE, firstError={"pod": HOSTILE, "errorLines": [HOSTILE]})
     status["incidents"][0]["timeline"][1]["event"] = HOSTILE
     status["hang"] = {"pods": [HOSTILE], "processes": [{"member": HOSTILE, "location": HOSTILE}], "output": HOSTILE}
+    status["pace"] = {"suspects": [dict.fromkeys(("pod", "node", "reason", "message"), HOSTILE)]}
     status["conditions"] = [condition("Stalled", "True", HOSTILE, HOSTILE)]
     status["problems"] = [problem(HOSTILE, HOSTILE, HOSTILE, headline=HOSTILE, remedy=HOSTILE)]
     message["groups"][KEY]["spec"] = {"remediation": {"pauseRequests": [HOSTILE]}}
@@ -218,6 +235,7 @@ VIEWS = {
     "hang": (hanging(), KEY),
     "deadlock": (deadlocked(), KEY),
     "broken-link": (view_role(broken_link()), KEY),
+    "slower": (slower(), KEY),
     "problems": (wrongly_wrapped(), KEY),
     "heat-map": (failed("Frozen", 128, 8), KEY),
     "report": (recovered() | {"views": {}, "source": {"kind": "report", "group": KEY, "incident": "1-1"}}, ""),

@@ -37,6 +37,26 @@ def test_problems_of_the_operator_replace_the_green_headline_and_have_their_reme
     expect(page.locator(".remedy")).to_contain_text(["default-container: trainer.", "Remove it."])
 
 
+def test_pace_of_a_slower_job_stands_first_and_gives_way_to_a_failure(show, page, stream):
+    show(scenes.slower())
+    expect(page.locator("#summary + #pace dd:not(.meaning)")).to_have_text(["1.2 s", "1.5 s", "12 min", "30 min"])
+    expect(page.locator("[data-suspect]")).to_contain_text(["trainer-3 on gpu-2 · Degraded link", "New node"])
+    expect(page.locator("#pace code")).to_have_text("kubectl fusebox resume ml/trainer")
+    expect(page.locator("#summary")).to_contain_text("Goodput95 %")
+    failed = scenes.failed()
+    scenes.status_of(failed)["pace"] = scenes.status_of(scenes.slower())["pace"]
+    stream.send(failed)
+    expect(page.locator("#life + #pace")).to_be_visible()
+    stream.send(scenes.calm())
+    expect(page.locator("#pace")).to_have_count(0)
+
+
+def test_overview_shows_what_slowdowns_have_cost_beside_the_time_lost(show, page):
+    show(scenes.slower(), "")
+    expect(page.locator("[data-group] td").last).to_have_text("30 min in slowdowns")
+    expect(page.locator("#summary")).to_contain_text("Lost to slowdowns30 min")
+
+
 def test_lines_of_waiting_members_cross_no_tile_and_no_name(show, page):
     show(scenes.hanging(29, 3))
     expect(page.locator("[data-line=waits]")).to_have_count(28)
@@ -138,7 +158,7 @@ def test_stored_incident_with_only_a_cause_shows_that(show, page):
 @pytest.mark.parametrize(
     "view, places",
     [
-        ("hostile-group", ["#first-error", "#pauses", "#hang", "header"]),
+        ("hostile-group", ["#first-error", "#pauses", "#hang", "#pace", "header"]),
         ("hostile-overview", ["#lost-jobs", "#lost-nodes", "#node-records"]),
     ],
 )

@@ -44,6 +44,11 @@ def test_status_says_what_happened_on_each_node_and_how_to_clear_it(program):
     ]
 
 
+def test_status_names_the_entries_about_a_jobs_pace_in_plain_words(program):
+    add_node(program, "mended", record=record("SoundLinks", "Slow"))
+    assert "mended Open 20d ago a/first slowed a job, links sound again" in program.rows("status")
+
+
 def test_thousand_nodes_cost_one_request_and_twenty_rows_and_the_json_has_all(program):
     program.state["failuregroups"].clear()
     for number in range(1000):

@@ -65,3 +65,17 @@ def test_resume_lets_a_stalled_group_continue_only_when_it_is_named(program, whi
     assert set(program.groups()["a/first"]["metadata"]["annotations"]) == {
         f"fusebox.dev/{each}" for each in annotations
     }
+
+
+@pytest.mark.parametrize(("which", "accepts"), [("--all", False), ("a/first", True), ("first -n a", True)])
+def test_resume_accepts_the_pace_of_a_slower_job_and_says_so_only_when_it_is_named(program, which, accepts):
+    group, earlier = program.groups()["a/first"], "2026-01-01T00:00:00Z"
+    group["metadata"]["annotations"] = {"fusebox.dev/resume": earlier}
+    group["status"] = {"pace": {"unit": "Step", "slowdown": {"microseconds": 1_500_000}}}
+    said = "its present pace of 1.5 s per step is accepted" in program.output("resume", *which.split())
+    assert (said, group["metadata"]["annotations"]["fusebox.dev/resume"] != earlier) == (accepts, accepts)
+
+
+def test_resume_says_nothing_of_the_pace_of_a_job_that_is_not_slower(program):
+    program.groups()["a/first"]["status"] = {"pace": {"unit": "Step", "usualMicroseconds": 1_200_000}}
+    assert program.output("resume", "a/first") == "failuregroup.fusebox.dev/first patched\n"

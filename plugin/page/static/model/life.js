@@ -1,6 +1,7 @@
 // A job's life as work and lost time.
 
 import { isService } from "./kinds.js";
+import { slowMilliseconds } from "./pace.js";
 import { isHanging } from "./summary.js";
 import { duration } from "./text.js";
 import { isInterrupted, openIncident, spanOf } from "./timeline.js";
@@ -69,14 +70,14 @@ export function lostText(status, now) {
 }
 
 /**
- * The share of the running time that was not lost, if known.
+ * The share of the running time that was lost neither to failures nor to slowdowns, if known.
  * @param {Status} status
  * @param {number} now
  */
 export function goodput(status, now) {
   const { seconds = 0, earlierLostSeconds = 0, since: start } = status.runTime ?? {};
   const run = seconds * 1000 + since(start, now);
-  const lost = lostMilliseconds(status, now) - earlierLostSeconds * 1000;
+  const lost = lostMilliseconds(status, now) + slowMilliseconds(status) - earlierLostSeconds * 1000;
   return run > 0 ? Math.min(1, Math.max(0, 1 - lost / run)) : undefined;
 }
 

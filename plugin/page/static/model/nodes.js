@@ -22,6 +22,8 @@ const ENTRY_WORDS = {
   Left: "A pod was moved away",
   NoRoom: "Reopened for lack of room",
   Worked: "A job ran for an hour",
+  Slow: "The node slowed a job",
+  SoundLinks: "Its links were sound again",
 };
 
 /**

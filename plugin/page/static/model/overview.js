@@ -1,7 +1,8 @@
 // All groups at a glance: their order, and where time was lost.
 
 import { isService } from "./kinds.js";
-import { gapsOf, lostMilliseconds, lostText } from "./life.js";
+import { gapsOf, isLowerLimit, lostMilliseconds, lostText } from "./life.js";
+import { slowMilliseconds } from "./pace.js";
 import { findingsOf, pastFinding } from "./summary.js";
 import { compareNames, count, duration, number } from "./text.js";
 import { recentIncident } from "./timeline.js";
@@ -70,9 +71,15 @@ export function lossesByJob(rows, now) {
     rows.flatMap(({ key, status, lost }) => {
       const times = (status.timeLost?.interruptions ?? 0) + (status.timeLost?.ongoing ? 1 : 0);
       const hangs = (status.timeLost?.hangs?.count ?? 0) + (status.hang?.since ? 1 : 0);
-      const note = [times && count(times, "interruption"), hangs && count(hangs, "hang")].filter(Boolean).join(", ");
-      const loss = { name: key, milliseconds: lost, time: lostText(status, now), note };
-      return (times || lost) && !isService(status) ? [loss] : [];
+      const slow = slowMilliseconds(status);
+      const notes = [
+        times && count(times, "interruption"),
+        hangs && count(hangs, "hang"),
+        slow && `${duration(slow)} in slowdowns`,
+      ];
+      const time = slow ? `${isLowerLimit(status) ? "≥ " : ""}${duration(lost + slow)}` : lostText(status, now);
+      const loss = { name: key, milliseconds: lost + slow, time, note: notes.filter(Boolean).join(", ") };
+      return (times || loss.milliseconds) && !isService(status) ? [loss] : [];
     }),
   );
 }

@@ -30,6 +30,7 @@ const STATES = {
   ManyFailures: "Storm",
   MemberHangs: "Hanging",
   NoMemberNamed: "No progress",
+  JobSlower: "Slower",
   MemberStraggles: "Straggler",
   LinksDegraded: "Broken links",
   AgentMissing: "No agent",

@@ -14,6 +14,7 @@ import { h } from "./dom.js";
 import { hangCard, incidentCard } from "./incident.js";
 import { lifeCard } from "./life.js";
 import { membersCard } from "./members.js";
+import { paceCard } from "./pace.js";
 import { card, output, row, summary, table } from "./parts.js";
 
 /**
@@ -48,6 +49,9 @@ export function groupView(facts, { key, incident: wanted }, group, controls) {
     membersCard(facts, members, bundlesOf(status, members), controls),
     h("div.stack", {}, hangCard(facts, key, status), incidentCard(facts, key, incident, wanted)),
   ];
+  const pace = paceCard(key, status);
+  // The card stands first only if the headline is about it, so that it never pushes a failure out of view.
+  const paceFirst = ["JobSlower", "MemberStraggles"].includes(findings[0].reason ?? "");
   return [
     demoBar(facts, members, controls),
     summary(
@@ -56,12 +60,14 @@ export function groupView(facts, { key, incident: wanted }, group, controls) {
       figures({ ...status, step: stepOf(status, members) }, now),
       open ? notified(open, "") : calm && past && notified(past, "In that incident, "),
     ),
+    paceFirst && pace,
     h(
       "div.columns",
       { "data-wide": members.length > MOST_MEMBERS_BESIDE_INCIDENT },
       isReport ? columns.reverse() : columns,
     ),
     lifeCard(facts, key, status, incident),
+    !paceFirst && pace,
     pausesCard(group.spec?.remediation?.pauseRequests ?? []),
     conditionsCard(status.conditions ?? []),
   ];
@@ -77,7 +83,7 @@ function notified(incident, lead) {
       { id: "notified" },
       `${lead}Fusebox notified ${notification.members} within `,
       h("strong", {}, notification.time),
-      h("small.muted", {}, " of the failure's first sign"),
+      h("small.muted", {}, ` counted from ${notification.origin}`),
     )
   );
 }

@@ -2,8 +2,9 @@
 
 import { addressOf } from "../model/address.js";
 import { isService } from "../model/kinds.js";
-import { goodput, lostText } from "../model/life.js";
+import { goodput, lostMilliseconds, lostText } from "../model/life.js";
 import { lossesByJob, lossesByNode, matching, overallFinding, rowsOf } from "../model/overview.js";
+import { slowMilliseconds } from "../model/pace.js";
 import { duration, number, percent, shorten } from "../model/text.js";
 import { h } from "./dom.js";
 import { nodesView } from "./nodes.js";
@@ -20,6 +21,7 @@ export function overviewView(facts, controls) {
   const rows = rowsOf(facts.groups, facts.now);
   const jobs = lossesByJob(rows, facts.now);
   const nodes = lossesByNode(rows, facts.now);
+  const slow = rows.reduce((sum, row) => sum + slowMilliseconds(row.status), 0);
   return [
     summary(
       facts,
@@ -28,6 +30,7 @@ export function overviewView(facts, controls) {
         ["Groups", number(rows.length)],
         ["Members", number(rows.reduce((sum, row) => sum + (row.status.members?.selected ?? 0), 0))],
         ["Time lost", duration(rows.reduce((sum, row) => sum + row.lost, 0))],
+        ["Lost to slowdowns", slow > 0 && duration(slow)],
       ],
     ),
     h(
@@ -103,8 +106,14 @@ function groupRow({ key, group, status, finding, past }, now) {
     ),
     h("td", {}, selected ? `${healthy}/${selected}` : "–"),
     h("td", {}, isService(status) ? "–" : percent(goodput(status, now))),
-    h("td", {}, isService(status) ? "–" : lostText(status, now)),
+    h("td", {}, isService(status) ? "–" : lossCell(status, now)),
   );
+}
+
+/** @param {Status} status @param {number} now */
+function lossCell(status, now) {
+  const [lost, slow] = [lostText(status, now), slowMilliseconds(status)];
+  return slow > 0 ? [lostMilliseconds(status, now) > 0 && lost, h("p", {}, `${duration(slow)} in slowdowns`)] : lost;
 }
 
 /** @param {Loss[]} losses @param {boolean} areGroups */

@@ -85,13 +85,18 @@ export function summary(facts, [first, ...others], figures, aside) {
       ),
     ),
     aside,
-    h(
-      "dl.figures",
-      {},
-      figures.map(
-        ([name, value, meaning]) =>
-          value && h("div", {}, h("dt", {}, name), h("dd", {}, value), meaning && h("dd.meaning", {}, meaning)),
-      ),
+    figureList(figures),
+  );
+}
+
+/** @param {Figure[]} figures */
+export function figureList(figures) {
+  return h(
+    "dl.figures",
+    {},
+    figures.map(
+      ([name, value, meaning]) =>
+        value && h("div", {}, h("dt", {}, name), h("dd", {}, value), meaning && h("dd.meaning", {}, meaning)),
     ),
   );
 }
