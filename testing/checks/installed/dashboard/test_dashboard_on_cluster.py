@@ -5,10 +5,11 @@ import json
 import math
 import time
 from datetime import datetime
+from pathlib import Path
 from urllib.parse import urlsplit
 
 import pytest
-from driver import Job, until
+from driver import Cluster, Job, until
 from driver.leaks import places_with
 from driver.manifests import failure_group
 from lockstep_job import SIZE, LockstepJob
@@ -48,17 +49,20 @@ def screenshot(root, page):
     return lambda name: page.screenshot(path=root / f"target/dashboard/cluster-{name}.png", full_page=True)
 
 
+def tenant(cluster: Cluster, job: Job, role: str, folder: Path) -> str:
+    """Returns the option for an account that has this role in the job's namespace, and no other right."""
+    job.kubectl("create", "serviceaccount", role)
+    job.kubectl("create", "rolebinding", role, f"--clusterrole={role}", f"--serviceaccount={job.namespace}:{role}")
+    config = json.loads(cluster.kubectl("config", "view", "--flatten", "--minify", "--output=json"))
+    config["users"][0]["user"] = {"token": job.kubectl("create", "token", role).strip()}
+    config["contexts"][0]["context"]["namespace"] = job.namespace
+    (folder / "kubeconfig").write_text(json.dumps(config))
+    return f"--kubeconfig={folder / 'kubeconfig'}"
+
+
 @pytest.fixture
 def viewer(cluster, job, tmp_path):
-    """The option for an account that has the role view in the job's namespace, and no other right."""
-    job.kubectl("create", "serviceaccount", "viewer")
-    account = f"--serviceaccount={job.namespace}:viewer"
-    job.kubectl("create", "rolebinding", "viewer", "--clusterrole=view", account)
-    config = json.loads(cluster.kubectl("config", "view", "--flatten", "--minify", "--output=json"))
-    config["users"][0]["user"] = {"token": job.kubectl("create", "token", "viewer").strip()}
-    config["contexts"][0]["context"]["namespace"] = job.namespace
-    (tmp_path / "kubeconfig").write_text(json.dumps(config))
-    return f"--kubeconfig={tmp_path / 'kubeconfig'}"
+    return tenant(cluster, job, "view", tmp_path)
 
 
 class TestDashboard:
@@ -173,11 +177,17 @@ class TestLastingTrouble:
         before = page.evaluate(phis)
         until("phi to change", lambda: page.evaluate(phis) != before)
 
-    def test_page_and_status_say_so_while_the_operator_is_stopped(self, cluster, job, dashboard, page):
+    def test_page_and_status_say_so_while_the_operator_is_stopped(self, cluster, job, dashboard, page, tmp_path):
+        def warns(*options: str) -> bool:
+            return "may be out of date" in cluster.run("kubectl", "fusebox", "status", *options).stderr
+
         job.until_true("Ready")
+        editor = tenant(cluster, job, "edit", tmp_path)
+        assert not warns(editor)
         page.goto(dashboard(job.key))
         with cluster.operator_stopped():
             expect(notice(page, "NoOperator")).to_be_visible()
             expect(page.locator("#summary")).to_contain_text("Last known state")
-            assert "may be out of date" in cluster.run("kubectl", "fusebox", "status").stderr
+            assert warns()
+            until("the warning for a tenant", lambda: warns(editor), poll_seconds=1)
         expect(notice(page)).to_have_count(0)
