@@ -8,6 +8,7 @@ import dev.fusebox.core.member.PersistedState;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.proto.v1.AgentMessage;
 import dev.fusebox.proto.v1.OperatorMessage;
+import dev.fusebox.proto.v1.PaceReport;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -55,6 +56,11 @@ public interface AgentPod {
 
     /** Sees each message of the operator to the agent. */
     default void onReceived(OperatorMessage message) {}
+
+    /** Returns the report of its pace that the agent would add to a summary now. */
+    default Optional<PaceReport> pace() {
+        return Optional.empty();
+    }
 
     default void onNotice(Notice notice) {}
 

@@ -59,18 +59,30 @@ final class AgentStream extends ClientCall<AgentMessage, OperatorMessage> {
     public void sendMessage(AgentMessage message) {
         pod.onSent(message);
         lastSummary = message.hasIdle() ? message.getIdle() : lastSummary;
-        sendToOperator(message);
+        sendToOperator(message.hasIdle() ? withPace(message.getIdle().toBuilder()) : message);
     }
 
     /** Returns the summary that the agent sends every ten seconds while nothing changes. */
     AgentMessage repeatedSummary() {
-        return AgentMessage.newBuilder()
-                .setIdle(lastSummary.toBuilder()
-                        .clearContactRequests()
-                        .clearLastAnswers()
-                        .clearFirstSteps()
-                        .clearFailure())
-                .build();
+        return withPace(repeated());
+    }
+
+    /** Returns that summary without the report of progress, which the hub would take for news after each jump. */
+    AgentMessage paceSummary() {
+        return withPace(repeated().clearProgress());
+    }
+
+    private IdleSummary.Builder repeated() {
+        return lastSummary.toBuilder()
+                .clearContactRequests()
+                .clearLastAnswers()
+                .clearFirstSteps()
+                .clearFailure();
+    }
+
+    private AgentMessage withPace(IdleSummary.Builder summary) {
+        pod.pace().ifPresent(summary::setPace);
+        return AgentMessage.newBuilder().setIdle(summary).build();
     }
 
     void sendToOperator(AgentMessage message) {

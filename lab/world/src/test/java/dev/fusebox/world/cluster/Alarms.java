@@ -7,6 +7,8 @@ import java.util.TreeSet;
 
 /** The world's clock, and the tasks that keep their time on it when {@link IdleTime} is skipped. */
 final class Alarms {
+    private static final long HARMLESS_LEAD_NANOS = World.nanos(2);
+
     private final Hosts hosts;
     private final NavigableSet<Alarm> pending =
             new TreeSet<>(Comparator.comparingLong(Alarm::atNanos).thenComparingLong(Alarm::order));
@@ -14,7 +16,7 @@ final class Alarms {
     private long skippedNanos;
     private long stirredNanos;
 
-    private record Alarm(long atNanos, long order, Runnable task) {}
+    private record Alarm(long atNanos, long order, boolean harmless, Runnable task) {}
 
     Alarms(Hosts hosts) {
         this.hosts = hosts;
@@ -28,14 +30,18 @@ final class Alarms {
         return skippedNanos;
     }
 
-    void add(long nanos, Runnable task) {
-        Alarm alarm = new Alarm(nowNanos() + nanos, added++, task);
+    void add(long nanos, boolean harmless, Runnable task) {
+        Alarm alarm = new Alarm(nowNanos() + nanos, added++, harmless, task);
         pending.add(alarm);
         arm(alarm);
     }
 
-    long nextNanos() {
-        return pending.isEmpty() ? Long.MAX_VALUE : pending.first().atNanos();
+    /** Returns when the network must run again: that long before an alarm, or just before a harmless one. */
+    long nextNanos(long leadNanos) {
+        return pending.stream()
+                .mapToLong(alarm -> alarm.atNanos() - (alarm.harmless() ? HARMLESS_LEAD_NANOS : leadNanos))
+                .min()
+                .orElse(Long.MAX_VALUE);
     }
 
     /** Records that something happens now. An alarm does so when it rings. */

@@ -3,11 +3,13 @@ package dev.fusebox.world.cluster;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
+import java.util.function.Predicate;
 
 /**
  * Skips the time in which nothing happens. The wall clock and the operators' monotonic clocks jump, in steps of a
  * fiftieth of the quiet time so far. After each step, the hubs get the renewals that they have missed, and do a round of
  * their periodic work. So a deadline of the operator fires at most 2 % and 14 s late, and its first effect ends the skip.
+ * Within a long step, the leader gets the reports of each job's pace at short intervals, and evaluates the job every ten minutes.
  *
  * <p>The agents of a job that works stand still, and their monotonic clocks leave the time out, because they would take
  * a jump for a freeze. While a job has no command, its agents' clocks jump too, and the world runs after each step.
@@ -16,7 +18,7 @@ public final class IdleTime {
     /** Outlasts the ten seconds between an agent's summaries, and the delay of a status. */
     private static final long SETTLE_NANOS = World.nanos(20);
 
-    /** Agents renew their contact with the operator in this time before an alarm. */
+    /** Agents renew their contact with the operator in this time before an alarm that may harm a job. */
     private static final long LEAD_NANOS = World.nanos(20);
 
     /** A hub evaluates a group at rest once in 25 ticks. It takes its loop for late for ten seconds after a jump. */
@@ -25,6 +27,17 @@ public final class IdleTime {
     private static final long TICK_NANOS = World.nanos(0.56);
     private static final long ROUND_NANOS = TICKS * TICK_NANOS;
     private static final int STEPS_PER_QUIET_TIME = 50;
+
+    private static final int LONG_STEPS_PER_QUIET_TIME = 5;
+
+    /** Two such gaps just fill a block of five minutes, so the operator's blocks are as long as with real summaries. */
+    private static final long REPORT_NANOS = World.nanos(155);
+
+    /** Evaluations take most of a run's time. */
+    private static final int REPORTS_PER_EVALUATION = 4;
+
+    /** While this holds, the steps are a fifth of the quiet time, so a deadline of the operator may be that late. */
+    public BooleanSupplier takesLongSteps = () -> false;
 
     private final World world;
     private final Alarms alarms;
@@ -58,7 +71,7 @@ public final class IdleTime {
             alarms.stir();
         }
         long from = alarms.nowNanos();
-        long until = Math.min(from + World.nanos(atMost), alarms.nextNanos() - LEAD_NANOS);
+        long until = Math.min(from + World.nanos(atMost), alarms.nextNanos(LEAD_NANOS));
         if (alarms.quietNanos() < SETTLE_NANOS || until - from < ROUND_NANOS) {
             return 0;
         }
@@ -71,9 +84,14 @@ public final class IdleTime {
         }
 
         List<Replica> replicas = world.operators.running();
+        // A follower holds no groups, so it needs no rounds.
+        List<Replica> working = world.operators.leader().map(List::of).orElse(replicas);
+        int steps = takesLongSteps.getAsBoolean() ? LONG_STEPS_PER_QUIET_TIME : STEPS_PER_QUIET_TIME;
         boolean idle;
         do {
-            idle = step(replicas, until, replicas.isEmpty() && waiting.isEmpty());
+            long room = until - alarms.nowNanos() - ROUND_NANOS;
+            boolean wholeWay = replicas.isEmpty() && waiting.isEmpty();
+            idle = step(working, wholeWay ? room : Math.min(room, alarms.quietNanos() / steps));
         } while (idle && waiting.isEmpty() && until - alarms.nowNanos() >= ROUND_NANOS);
 
         long skipped = alarms.nowNanos() - from;
@@ -108,21 +126,41 @@ public final class IdleTime {
                 .allMatch(pod -> pod.isUntouched() && !pod.operatorBlocked);
     }
 
-    /** Takes one step, or the whole way if nothing else has a deadline. Returns whether the hubs have had no effect. */
-    private boolean step(List<Replica> replicas, long untilNanos, boolean wholeWay) {
-        long room = untilNanos - alarms.nowNanos() - ROUND_NANOS;
-        long jump = wholeWay ? room : Math.min(room, alarms.quietNanos() / STEPS_PER_QUIET_TIME);
-        alarms.skip(World.nanos(Math.floor(jump / 1e9)));
-        replicas.forEach(Replica::catchUp);
+    /** Jumps that far, and then does a round. Returns whether the hubs have had no effect. */
+    private boolean step(List<Replica> replicas, long jumpNanos) {
+        boolean reports = !replicas.isEmpty()
+                && world.groups.stream()
+                        .anyMatch(group -> group.job.flatMap(job -> job.pace).isPresent());
+        long left = World.nanos(Math.floor(jumpNanos / 1e9));
         boolean idle = true;
+        for (int report = 1; reports && idle && left > REPORT_NANOS; report++) {
+            alarms.skip(REPORT_NANOS);
+            left -= REPORT_NANOS;
+            if (report % REPORTS_PER_EVALUATION == 0) {
+                replicas.forEach(Replica::catchUp);
+                idle = all(replicas, Replica::turnsWithoutEffect);
+            } else {
+                idle = all(replicas, Replica::readsPaceWithoutEffect);
+            }
+        }
+        if (idle) {
+            alarms.skip(left);
+            replicas.forEach(Replica::catchUp);
+        }
         for (int tick = 0; tick < TICKS && idle; tick++) {
             alarms.skip(TICK_NANOS);
-            for (Replica replica : replicas) {
-                idle &= replica.turnsWithoutEffect();
-            }
+            idle = all(replicas, Replica::turnsWithoutEffect);
         }
         if (!idle) {
             alarms.stir();
+        }
+        return idle;
+    }
+
+    private static boolean all(List<Replica> replicas, Predicate<Replica> hasNoEffect) {
+        boolean idle = true;
+        for (Replica replica : replicas) {
+            idle &= hasNoEffect.test(replica);
         }
         return idle;
     }

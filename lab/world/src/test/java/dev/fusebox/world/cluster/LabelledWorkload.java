@@ -6,6 +6,7 @@ import dev.fusebox.operator.kubernetes.ApiServerModel;
 import dev.fusebox.operator.kubernetes.readers.PodReader;
 import dev.fusebox.operator.kubernetes.requests.Read;
 import dev.fusebox.operator.workload.NamespaceView;
+import dev.fusebox.operator.workload.Profile;
 import dev.fusebox.operator.workload.Workload;
 import dev.fusebox.operator.workload.WorkloadFinder;
 import dev.fusebox.operator.workload.WorkloadPlan;
@@ -13,6 +14,7 @@ import dev.fusebox.operator.workload.WorkloadPlanner;
 import dev.fusebox.operator.workload.WorkloadPod;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -42,8 +44,18 @@ final class LabelledWorkload {
 
     /** Returns the spec of the group that the operator creates under that built-in profile. */
     static JsonNode settings(String profile) {
+        return settings(profile, Map.of());
+    }
+
+    /** Returns that spec under a FailureGroupProfile with these fields. */
+    static JsonNode settingsUnderOwnProfile(String fields) {
+        return settings("own", Map.of("own", Profile.of(parse("{" + fields + "}"))));
+    }
+
+    private static JsonNode settings(String profile, Map<String, Profile> own) {
         WorkloadPlan plan = planner(
                         profile,
+                        own,
                         POD_OF_A_JOB,
                         object(SimOwner.JOB, 2, FailurePolicy.unlimited(SimOwner.JOB), new Counts(0, 0, 0, 0), false),
                         2,
@@ -58,19 +70,19 @@ final class LabelledWorkload {
         String object = object(group.owner, group.replicas, policy, counts, volumes);
         return group.owner == SimOwner.REPLICA_SET
                 ? RunRules.NONE
-                : Objects.requireNonNull(planner("unattended", first.json(""), object, group.replicas, counts.ofIndex())
+                : Objects.requireNonNull(planner("unattended", Map.of(), first.json(""), object, group.replicas, counts.ofIndex())
                         .rules(0, Optional.empty())
                         .get(first.uid()));
     }
 
-    private static WorkloadPlanner planner(String profile, String podJson, String objectJson, int size, int ofIndex) {
+    private static WorkloadPlanner planner(String profile, Map<String, Profile> own, String podJson, String objectJson, int size, int ofIndex) {
         Pod pod = ApiServer.convert(parse(podJson), Pod.class);
         pod.getMetadata().getLabels().put(WorkloadPod.GROUP, profile);
         pod.getMetadata().getAnnotations().put("leaderworkerset.sigs.k8s.io/size", String.valueOf(size));
         pod.getMetadata().getAnnotations().put("batch.kubernetes.io/job-index-failure-count", String.valueOf(ofIndex));
         NamespaceView view = new NamespaceView(
                 List.of(WorkloadPod.of(pod, PodReader.fact(pod)).orElseThrow()), List.of());
-        Workload workload = new WorkloadFinder(view, Read.Absent::new, Read.Absent::new, true)
+        Workload workload = new WorkloadFinder(view, Read.Absent::new, () -> new Read.Found<>(own), true)
                 .find()
                 .getFirst();
         JsonNode object = parse(objectJson);

@@ -15,8 +15,5 @@ public enum NodeDefect {
     GPU_LOST,
 
     /** The rank and its neighbour in the ring both say that the other has gone. */
-    DEAD_LINK,
-
-    /** Each step of the job takes a quarter longer. */
-    SLOW
+    DEAD_LINK
 }

@@ -21,18 +21,26 @@ public final class Program {
     /** Unless {@link #defectStep} draws another, a defect strikes at this step of a run, before the next checkpoint. */
     public static final int CRASH_STEP = 5;
 
-    private static final int CHECKPOINT_STEPS = 30;
-    private static final double SLOW_SPEED = 0.8;
+    private static final int SKIPPABLE_STEPS = 60;
+
+    /** The steps between two checkpoints. */
+    public int checkpointSteps = 30;
+
+    /** Whether the ranks write a checkpoint if they all get SIGTERM together, and are given the time. */
+    public boolean savesOnSignal;
 
     /** How long the ranks load after they have met. */
     public int startSeconds = 1;
+
+    /** Whether a load on sound nodes can be skipped up to its end. */
+    public boolean skipsWholeLoads;
 
     public boolean reportsSteps;
 
     /** Draws, for each run, the step from which a defect strikes. */
     public IntSupplier defectStep = () -> CRASH_STEP;
 
-    /** False while the program has a bug that comes before each checkpoint. */
+    /** False if the program never saves, or has a bug that comes before each checkpoint. */
     public boolean saves = true;
 
     /** While this is true, all ranks fail as soon as they load or step. */
@@ -45,6 +53,9 @@ public final class Program {
     Consumer<SimPod> onHang = pod -> {};
 
     Consumer<SimPod> onStuck = pod -> pod.outlivesKill = true;
+
+    /** Runs before the program may change its state. */
+    Runnable beforeTick = () -> {};
 
     private final World world;
     private final int size;
@@ -73,6 +84,11 @@ public final class Program {
         boolean hasExited();
 
         void fail(Crash how, OptionalLong step);
+
+        /** Returns whether it has saved on SIGTERM, and the peer had begun to before it was done. */
+        default boolean hasSavedWith(Rank peer) {
+            return false;
+        }
     }
 
     /**
@@ -83,6 +99,20 @@ public final class Program {
      */
     record Sight(int stillSeconds, boolean waits) {}
 
+    /**
+     * What the latest ranks that have met do.
+     *
+     * @param start how often ranks had met by then
+     * @param pods those whose ranks still run
+     */
+    record Activity(int start, List<SimPod> pods, State state) {
+        enum State {
+            LOADS,
+            WORKS,
+            BLOCKED
+        }
+    }
+
     /** Ranks that have met. */
     private final class Run {
         final List<Rank> ranks;
@@ -92,6 +122,9 @@ public final class Program {
         Optional<Rank> hung = Optional.empty();
         int blockedSeconds;
         int pauseSeconds;
+
+        /** The time of the alarm that rings before a defect strikes, or 0. The steps until then can be skipped. */
+        double strikesAfter;
 
         Run(List<Rank> ranks) {
             this.ranks = ranks;
@@ -120,13 +153,15 @@ public final class Program {
                         ranks.stream().filter(rank -> where.test(rank.pod())).forEach(rank -> fail(rank, how)));
             }
             ranks.forEach(rank -> rank.pod().node.defects.forEach(defect -> strike(rank, defect)));
+            if (strikesAfter == 0 && steps > 0 && strikeStep - steps > SKIPPABLE_STEPS && !isSound()) {
+                strikesAfter = world.now() + strikeStep - steps;
+                world.wakeAfter(strikeStep - steps);
+            }
             return steps > 0;
         }
 
         void work(int seconds) {
-            boolean slow = steps >= 0
-                    && ranks.stream().anyMatch(rank -> rank.pod().node.defects.contains(NodeDefect.SLOW));
-            double done = slow ? SLOW_SPEED * seconds : seconds;
+            double done = steps >= 0 ? seconds / (1 + slowdown()) : seconds;
             steps += done;
             slowedSeconds += seconds - done;
             if (resumed + steps > furthestStep) {
@@ -135,8 +170,29 @@ public final class Program {
             }
             if (saves) {
                 checkpoint =
-                        Math.max(checkpoint, resumed + (long) steps - Math.floorMod((long) steps, CHECKPOINT_STEPS));
+                        Math.max(checkpoint, resumed + (long) steps - Math.floorMod((long) steps, checkpointSteps));
             }
+        }
+
+        double slowdown() {
+            double size = 0;
+            for (Rank rank : ranks) {
+                size = Math.max(size, rank.pod().node.slowdown());
+            }
+            return size;
+        }
+
+        /** Returns whether all ranks have exited, and keeps what they have saved at their end. */
+        boolean end() {
+            if (!ranks.stream().allMatch(Rank::hasExited)) {
+                return false;
+            }
+            if (savesOnSignal
+                    && hung.isEmpty()
+                    && ranks.stream().allMatch(rank -> ranks.stream().allMatch(rank::hasSavedWith))) {
+                checkpoint = Math.max(checkpoint, resumed + (long) steps);
+            }
+            return true;
         }
 
         void strike(Rank rank, NodeDefect defect) {
@@ -153,7 +209,6 @@ public final class Program {
                     List<Rank> ends = List.of(rank, ranks.get((ranks.indexOf(rank) + 1) % ranks.size()));
                     (strikeStep % 2 == 0 ? ends : ends.reversed()).forEach(end -> fail(end, Crash.REMOTE_ERROR));
                 }
-                case SLOW -> {}
             }
         }
 
@@ -162,15 +217,16 @@ public final class Program {
             onHang.accept(rank.pod());
         }
 
-        boolean loads() {
-            return steps < 0 && hung.isEmpty() && pauseSeconds == 0 && !storageIsDown && canCommunicate(ranks);
+        /** Returns whether the ranks load, or step towards a defect, and nothing else happens to them. */
+        boolean goesOn() {
+            return (steps < 0 || world.now() < strikesAfter) && hung.isEmpty() && pauseSeconds == 0 && !storageIsDown && canCommunicate(ranks);
         }
 
         boolean isSound() {
             return hung.isEmpty()
                     && ranks.stream()
                             .map(Rank::pod)
-                            .allMatch(pod -> pod.node.defects.stream().allMatch(NodeDefect.SLOW::equals)
+                            .allMatch(pod -> pod.node.defects.isEmpty()
                                     && defects.keySet().stream().noneMatch(where -> where.test(pod)));
         }
 
@@ -203,8 +259,9 @@ public final class Program {
     }
 
     private void tick() {
+        beforeTick.run();
         waiting.keySet().removeIf(Rank::hasExited);
-        runs.removeIf(run -> run.ranks.stream().allMatch(Rank::hasExited));
+        runs.removeIf(Run::end);
         Map<Integer, Rank> newest = new TreeMap<>();
         waiting.keySet().forEach(rank -> newest.put(rank.pod().index(), rank));
         List<Rank> met = List.copyOf(newest.values());
@@ -212,7 +269,11 @@ public final class Program {
             met.forEach(waiting::remove);
             runs.add(new Run(met));
             starts++;
-            world.wakeAfter(startSeconds);
+            if (skipsWholeLoads && runs.getLast().isSound()) {
+                world.afterIdleTime(startSeconds, () -> {});
+            } else {
+                world.wakeAfter(startSeconds);
+            }
         }
         waiting.forEach((rank, since) -> {
             if (world.now() - since >= TIMEOUT_SECONDS && rank.isUndisturbed()) {
@@ -272,6 +333,27 @@ public final class Program {
         });
     }
 
+    /** Returns what the latest run does; empty if there is none. */
+    Optional<Activity> activity() {
+        if (runs.isEmpty()) {
+            return Optional.empty();
+        }
+        Run run = runs.getLast();
+        List<SimPod> pods = new ArrayList<>(size);
+        for (Rank rank : run.ranks) {
+            if (!rank.hasExited()) {
+                pods.add(rank.pod());
+            }
+        }
+        Activity.State state = run.steps < 0 ? Activity.State.LOADS : Activity.State.WORKS;
+        return Optional.of(new Activity(starts, pods, run.blockedSeconds > 0 ? Activity.State.BLOCKED : state));
+    }
+
+    /** Returns by how much slow nodes make each step of the latest run longer. */
+    public double slowdown() {
+        return runs.isEmpty() ? 0 : runs.getLast().slowdown();
+    }
+
     /** Returns whether the job steps, and will go on so until something else happens. */
     public boolean isSteady() {
         return steadySeconds > 0
@@ -280,9 +362,9 @@ public final class Program {
                 && runs.stream().allMatch(Run::isSound);
     }
 
-    /** Returns whether the job is steady, loads undisturbed, or has no command at all. Such time can be skipped. */
+    /** Returns whether the job is steady, loads or awaits a defect undisturbed, or has no command at all. Such time can be skipped. */
     public boolean rests() {
-        return isSteady() || (!hasLooseEnds() && runs.stream().allMatch(Run::loads));
+        return isSteady() || (!hasLooseEnds() && runs.stream().allMatch(Run::goesOn));
     }
 
     /** Loads or makes the steps for that much skipped time. */

@@ -1,5 +1,6 @@
 package dev.fusebox.world.cluster;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.fusebox.harness.audit.ActionChecker;
 import dev.fusebox.harness.audit.History;
 import dev.fusebox.harness.audit.OperatorAction;
@@ -11,6 +12,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -26,6 +29,12 @@ public final class Referee {
 
     /** Ends the judging, in a world without Fusebox or with a referee of its own. */
     public final Runnable stop;
+
+    /** Sees each pod that the operator evicts or deletes. */
+    public Consumer<SimPod> onRemoval = pod -> {};
+
+    /** Sees each entry that the operator adds to a node's record. */
+    public BiConsumer<SimNode, JsonNode> onRecord = (node, entry) -> {};
 
     private final World world;
     private final RepairDeadlines deadlines;
@@ -131,7 +140,14 @@ public final class Referee {
         List<SimNode> held = world.nodes.stream().filter(SimNode::isHeld).toList();
         List<SimPod> present =
                 world.pods.stream().filter(pod -> !pod.isReplaceable()).toList();
+        Optional<SimNode> target = world.nodes.stream()
+                .filter(node -> path.equals(node.path) || path.startsWith(node.path + "?"))
+                .findFirst();
+        List<JsonNode> recorded = target.map(SimNode::record).orElse(List.of());
         ApiRequests.Reply reply = request.get();
+        target.ifPresent(node -> node.record().stream()
+                .filter(entry -> !recorded.contains(entry))
+                .forEach(entry -> onRecord.accept(node, entry)));
         present.stream().filter(SimPod::isReplaceable).forEach(pod -> {
             pod.removedByOperator = true;
             forced.onDeletion(pod, live.contains(pod));
@@ -151,6 +167,7 @@ public final class Referee {
         record(new OperatorAction.ToPod(world.wall(), kind, pod.group.name, pod.name, pod.name, pod.node.name));
         pod.removedByOperator = true;
         deadlines.onAction(pod.group);
+        onRemoval.accept(pod);
         replacements.ifPresent(referee -> referee.onRemoval(pod, kind == OperatorAction.Kind.EVICTED));
     }
 

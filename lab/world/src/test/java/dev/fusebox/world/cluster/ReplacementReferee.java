@@ -124,8 +124,10 @@ public final class ReplacementReferee {
         if (lifeless.isRecent(pod)) {
             return;
         }
-        forbid(worksWithItsPeers(pod), "a pod leaves a working job", pod);
-        forbid(!isLost(pod) && !leavesBadNode, "removed although neither lost nor on a bad node", pod);
+        boolean degraded =
+                pod.node.slowness().stream().anyMatch(fault -> fault.cause().isOfLink());
+        forbid(worksWithItsPeers(pod) && !(degraded && pod.node.hasJustSlowed()), "a pod leaves a working job", pod);
+        forbid(!isLost(pod) && !leavesBadNode && !degraded, "removed although neither lost nor on a bad node", pod);
         forbid(
                 silent.isRecent(pod.node) && pod.node.takesPods() && !isLostOnLiveNode(pod) && !pod.node.reachesApi(),
                 "removed while its silent node still takes pods",

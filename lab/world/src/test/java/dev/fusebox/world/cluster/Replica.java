@@ -161,10 +161,21 @@ public final class Replica implements LeadershipListener {
         streams.forEach((uid, stream) -> hub.receive(new HubInput.AgentReported(uid, stream.repeatedSummary()), now));
     }
 
+    /** Gives the hub only the agents' reports of their pace, which cause no evaluation. Returns whether that has no effect. */
+    boolean readsPaceWithoutEffect() {
+        Moment now = now();
+        return hasNoEffect(() -> streams.forEach(
+                (uid, stream) -> hub.receive(new HubInput.AgentReported(uid, stream.paceSummary()), now)));
+    }
+
     /** Lets the hub do what is due, and returns whether that has no effect. */
     boolean turnsWithoutEffect() {
+        return hasNoEffect(this::turn);
+    }
+
+    private boolean hasNoEffect(Runnable work) {
         idle = true;
-        turn();
+        work.run();
         boolean stayedIdle = idle;
         idle = false;
         return stayedIdle;

@@ -111,7 +111,7 @@ public final class Scheduler {
         return poolSize == Integer.MAX_VALUE ? 0 : world.nodes.indexOf(node) / poolSize;
     }
 
-    boolean hasRoom(SimNode node) {
+    public boolean hasRoom(SimNode node) {
         return !taken.contains(node)
                 && node.takesPods()
                 && node.pods().stream().filter(pod -> !pod.isReplaceable()).count() < podsPerNode;

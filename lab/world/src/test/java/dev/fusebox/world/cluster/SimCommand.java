@@ -80,6 +80,11 @@ final class SimCommand implements Program.Rank {
         return exited;
     }
 
+    @Override
+    public boolean hasSavedWith(Program.Rank peer) {
+        return peer instanceof SimCommand other && other.saveBeganAt < savedAt;
+    }
+
     /** Returns whether the first process has done its work, and exited with 0. */
     boolean hasFinished() {
         return finished;

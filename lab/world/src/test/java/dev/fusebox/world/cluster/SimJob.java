@@ -62,6 +62,9 @@ public final class SimJob {
     /** When a supervisor has last exited for its controller to act. */
     public double handedOverAt;
 
+    /** The reports of the job's pace, if its agents send any. */
+    Optional<PaceReports> pace = Optional.empty();
+
     final JobSettings settings;
     double agentWaitSeconds = 5;
     Consumer<SimCommand> onStart = command -> {};

@@ -3,10 +3,12 @@ package dev.fusebox.world.cluster;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.fusebox.operator.facts.NodeFact;
+import dev.fusebox.operator.kubernetes.ApiServerModel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -22,6 +24,9 @@ public final class SimNode {
     private static final String OTHERS = "/api/v1/namespaces/others/pods/";
     private static final int RENEW_SECONDS = 10;
     private static final int GRACE_SECONDS = 50;
+
+    /** The operator may learn of a repair this late: links are read once a minute, and an action takes its time. */
+    private static final int STALE_SLOWNESS_SECONDS = 120;
 
     public final String name;
     public final String path;
@@ -47,6 +52,8 @@ public final class SimNode {
     /** The names of the two pods here that belong to no group. */
     private final List<String> otherPods = new ArrayList<>();
 
+    private final List<Slowness> slowness = new ArrayList<>();
+    private double slowedUntil = Double.NEGATIVE_INFINITY;
     private String zone = "";
     private int powerCuts;
     private boolean cutOff;
@@ -76,6 +83,37 @@ public final class SimNode {
         return placed.stream().filter(pod -> !pod.isGone()).toList();
     }
 
+    public void slowDown(Slowness fault) {
+        slowness.add(fault);
+    }
+
+    public void repair(Slowness fault) {
+        slowedUntil = slowdown() > 0 ? world.now() : slowedUntil;
+        slowness.remove(fault);
+    }
+
+    public List<Slowness> slowness() {
+        return List.copyOf(slowness);
+    }
+
+    /** Returns by how much the node makes each step of a job longer: 0.25 for a quarter. */
+    public double slowdown() {
+        return slowdown(_ -> true);
+    }
+
+    double slowdown(Predicate<Slowness.Cause> counts) {
+        double size = 0;
+        for (Slowness fault : slowness) {
+            size = counts.test(fault.cause()) ? Math.max(size, fault.size()) : size;
+        }
+        return size;
+    }
+
+    /** Returns whether the node slows a job, or has done so until a moment ago. */
+    public boolean hasJustSlowed() {
+        return slowdown() > 0 || world.now() - slowedUntil <= STALE_SLOWNESS_SECONDS;
+    }
+
     public void powerOff() {
         powerCuts++;
         pods().forEach(pod -> pod.kill(false));
@@ -101,6 +139,11 @@ public final class SimNode {
         return List.of(
                 node.at("/status/nodeInfo/bootID").asText(),
                 node.at("/metadata/annotations").path(NodeFact.RECORD).asText());
+    }
+
+    /** Returns the entries of the Node's record. */
+    List<JsonNode> record() {
+        return ApiServerModel.parse(history().getLast()).valueStream().toList();
     }
 
     /** Lets the Node stand for a machine with that past. */

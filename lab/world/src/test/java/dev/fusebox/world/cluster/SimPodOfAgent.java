@@ -10,6 +10,7 @@ import dev.fusebox.harness.audit.OperatorAction;
 import dev.fusebox.proto.v1.AgentMessage;
 import dev.fusebox.proto.v1.OperatorMessage;
 import dev.fusebox.proto.v1.OrderResult;
+import dev.fusebox.proto.v1.PaceReport;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -85,6 +86,12 @@ record SimPodOfAgent(World world, SimPod pod) implements AgentPod {
             pod.group.job.ifPresent(job -> job.referee.onRoster(epoch));
             pod.blame = message.getRoster().getBlame();
         }
+    }
+
+    @Override
+    public Optional<PaceReport> pace() {
+        return pod.group.job.flatMap(job -> job.pace).flatMap(pace -> pod.agent()
+                .flatMap(agent -> pace.of(pod, agent)));
     }
 
     @Override

@@ -96,6 +96,13 @@ public final class UnattendedJob {
         world.referee.replacements = Optional.of(referee);
     }
 
+    /** Gives the job a FailureGroupProfile that extends {@code unattended}, and states what a restart loses. */
+    public void stateUnsavedWork(int seconds) {
+        JsonNode spec = LabelledWorkload.settingsUnderOwnProfile(
+                "'extends':'unattended','remediation':{'unsavedWorkSeconds':" + seconds + "}");
+        group.edit("'remediation':" + spec.path("remediation"));
+    }
+
     /** Lets the commands run that program. */
     public void run(Program program) {
         job.onStart = program::started;

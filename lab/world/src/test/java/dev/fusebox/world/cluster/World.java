@@ -158,10 +158,15 @@ public final class World implements AutoCloseable {
     /** Runs the task after that time. A wait of up to a second, as in a loop, is put off by skipped time. */
     public void after(double seconds, Runnable task) {
         if (seconds > 1) {
-            alarms.add(nanos(seconds), task);
+            alarms.add(nanos(seconds), false, task);
         } else {
             hosts.after(nanos(seconds), task);
         }
+    }
+
+    /** Runs a task that harms no job, such as a repair. {@link IdleTime} may skip almost all the time until then. */
+    public void afterIdleTime(double seconds, Runnable task) {
+        alarms.add(nanos(seconds), true, task);
     }
 
     /** Keeps {@link IdleTime} from skipping past that time, at which a controller that polls will act. */

@@ -15,6 +15,19 @@ final class Account {
     /** The broken promises: a rank that ran twice, or a failure that was not told. */
     final List<String> violations = new ArrayList<>();
 
+    /** The broken rules about slow nodes. */
+    final List<SlownessReferee.Finding> findings = new ArrayList<>();
+
+    /** How often the job was reported as slower, and how often a person has looked into its pace. */
+    int alerts;
+
+    int looks;
+
+    /** How often Fusebox has interrupted the running job, and has taken a pod off a node that was only slow. */
+    int interruptions;
+
+    int slowNodesLeft;
+
     /** For how long sound nodes took no pods, and how long they were a last choice. */
     double closedSeconds;
 
@@ -23,8 +36,16 @@ final class Account {
     /** How long the first job has held its nodes after a bug came; empty if it still did when the life was cut off. */
     OptionalInt bugSeconds = OptionalInt.empty();
 
-    /** The time that one fault has cost one job, up to the next fault or a call for a person. */
-    record Loss(Kind kind, int at, double seconds) {}
+    /**
+     * The time that one fault has cost one job, up to the next fault or a call for a person.
+     *
+     * @param unsavedSeconds the work since the last checkpoint, which comes on top. It is luck, so only the sums count it
+     */
+    record Loss(Kind kind, int at, double seconds, double unsavedSeconds) {
+        Loss(Kind kind, int at, double seconds) {
+            this(kind, at, seconds, 0);
+        }
+    }
 
     /** A call for a person, after a fault of that kind and time. */
     record Call(Kind kind, int faultAt, int at, boolean jobFailed) {}
@@ -59,11 +80,16 @@ final class Account {
                         () -> of(other.kind()).mapToDouble(Loss::seconds).min().orElse(0));
     }
 
+    /** Returns the time lost to slow nodes, with the restarts and unsaved work of the moves and drains for them. */
+    double lostToSlowNodes() {
+        return after((kind, _) -> kind == Kind.SLOW_NODE).lostBefore(Integer.MAX_VALUE);
+    }
+
     /** Returns all time lost before that moment, with the waits for a person. */
     double lostBefore(int at) {
         return losses.stream()
                         .filter(loss -> loss.at() <= at)
-                        .mapToDouble(Loss::seconds)
+                        .mapToDouble(loss -> loss.seconds() + loss.unsavedSeconds())
                         .sum()
                 + calls.stream().filter(call -> call.at() <= at).count() * SimulatedJob.PERSON_SECONDS;
     }

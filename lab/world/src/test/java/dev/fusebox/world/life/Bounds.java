@@ -23,19 +23,30 @@ final class Bounds {
 
     private Bounds() {}
 
+    /** Returns the bounds that the rivals of these lives can show. */
     static List<Bound> of(Lives lives) {
+        if (!lives.has(Rival.FUSEBOX)) {
+            return List.of();
+        }
         Account ours = lives.of(Rival.FUSEBOX);
         Settings settings = lives.settings();
         double serverSeconds = (double) settings.allServers() * settings.seconds();
         List<Bound> bounds = new ArrayList<>(List.of(
                 new Bound("every failure is told, and no rank runs twice", ours.violations.isEmpty()),
-                new Bound("less time lost than without Fusebox", losesLessThan(Rival.WITHOUT, lives)),
-                new Bound("less time lost than with a checker", losesLessThan(Rival.CHECKED, lives)),
                 new Bound("sound nodes stay open", ours.closedSeconds < CLOSED_SHARE * serverSeconds),
                 new Bound("sound nodes are not avoided", ours.avoidedSeconds < AVOIDED_SHARE * serverSeconds),
                 new Bound("a bug ends the job", ours.bugSeconds.orElse(Integer.MAX_VALUE) <= BUG_SECONDS)));
-        bounds.add(
-                new Bound("a fault without the operator costs what it does without Fusebox", keepsUpInOutages(lives)));
+        if (lives.has(Rival.WITHOUT)) {
+            bounds.add(new Bound("less time lost than without Fusebox", losesLessThan(Rival.WITHOUT, lives)));
+            bounds.add(new Bound(
+                    "a fault without the operator costs what it does without Fusebox", keepsUpInOutages(lives)));
+        }
+        if (lives.has(Rival.CHECKED)) {
+            bounds.add(new Bound("less time lost than with a checker", losesLessThan(Rival.CHECKED, lives)));
+        }
+        for (SlownessReferee.Rule rule : SlownessReferee.Rule.values()) {
+            bounds.add(new Bound(rule.text, ours.findings.stream().noneMatch(finding -> finding.rule() == rule)));
+        }
         Account protectedPart = withOperator(Rival.FUSEBOX, lives);
         Account ideal = withOperator(Rival.IDEAL, lives);
         for (Kind kind : Kind.values()) {

@@ -1,11 +1,15 @@
 package dev.fusebox.world.life;
 
+import static dev.fusebox.world.cluster.Habits.logUniform;
+
+import dev.fusebox.world.cluster.Slowness;
 import dev.fusebox.world.life.Fault.Kind;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 
 /**
@@ -42,19 +46,35 @@ final class DrawnTrace {
 
     private static final int LONGEST_OUTAGE_SECONDS = 2_700;
 
+    /** The trace's five faults of heat and P2P bandwidth last from 35 to 92 days. */
+    private static final int[] UNSEEN_REPAIR_DAYS = {35, 92};
+
+    /** Faults of the CPUs for each fault of a server. The trace has none, and Greyhound (arXiv 2410.12588) few. */
+    private static final double BUSY_CPUS = 0.02;
+
     private DrawnTrace() {}
 
     /** Returns the faults of the servers. */
     static List<Fault> ofServers(Settings settings, SplittableRandom random) {
         List<Fault> faults = new ArrayList<>();
+        SplittableRandom sizes = sizes(settings);
         double gapSeconds = gapSeconds(settings) / (1 - RELAPSES) / (1 - IN_BURSTS);
         for (double at = gapSeconds * random.nextExponential(); at < settings.seconds(); ) {
             int server = random.nextInt(settings.allServers());
             Kind kind = kind(random);
+            Optional<Slowness> slowness =
+                    kind == Kind.SLOW_NODE ? Optional.of(Slowness.draw(sizes)) : Optional.empty();
+            List<Fault> series = new ArrayList<>();
             for (double start = at; start < settings.seconds(); ) {
                 int end = (int) (start + repairSeconds(random));
-                faults.add(new Fault(kind, server, (int) start, end, random.nextBoolean()));
+                series.add(new Fault(kind, server, (int) start, end, random.nextBoolean(), slowness));
                 start = random.nextDouble() < RELAPSES ? end + logUniform(random, 60, Settings.DAY) : Double.MAX_VALUE;
+            }
+            if (slowness.filter(slow -> !slow.cause().isOfLink()).isPresent()) {
+                double days = sizes.nextDouble(UNSEEN_REPAIR_DAYS[0], UNSEEN_REPAIR_DAYS[1]);
+                faults.add(series.getFirst().endingAt((int) (at + days * Settings.DAY)));
+            } else {
+                faults.addAll(series);
             }
             at += random.nextDouble() < IN_BURSTS ? random.nextInt(60) : gapSeconds * random.nextExponential();
         }
@@ -76,6 +96,26 @@ final class DrawnTrace {
         return faults;
     }
 
+    private static List<Fault> busyCpus(Settings settings) {
+        List<Fault> faults = new ArrayList<>();
+        SplittableRandom random = sizes(settings).split();
+        double gapSeconds = gapSeconds(settings) / BUSY_CPUS;
+        for (double at = gapSeconds * random.nextExponential();
+                at < settings.seconds();
+                at += gapSeconds * random.nextExponential()) {
+            int end = (int) (at + logUniform(random, 600, 7 * Settings.DAY));
+            Optional<Slowness> slowness = Optional.of(Slowness.draw(Slowness.Cause.CPU, random));
+            faults.add(
+                    new Fault(Kind.SLOW_NODE, random.nextInt(settings.allServers()), (int) at, end, false, slowness));
+        }
+        return faults;
+    }
+
+    /** Returns the draws for the causes and sizes of slow faults. They are a stream of their own, and change no other fault. */
+    static SplittableRandom sizes(Settings settings) {
+        return new SplittableRandom(~settings.seed());
+    }
+
     /** Returns all faults of the life, in the order of their starts. */
     static List<Fault> all(Settings settings) {
         SplittableRandom random = new SplittableRandom(settings.seed());
@@ -83,12 +123,9 @@ final class DrawnTrace {
         faults.addAll(settings.trace()
                 .map(path -> TraceFile.read(path, settings, random))
                 .orElseGet(() -> ofServers(settings, random)));
+        faults.addAll(busyCpus(settings));
         faults.sort(Comparator.comparingInt(Fault::start));
         return faults;
-    }
-
-    static double logUniform(SplittableRandom random, double least, double most) {
-        return least * Math.pow(most / least, random.nextDouble());
     }
 
     private static double gapSeconds(Settings settings) {

@@ -1,6 +1,7 @@
 package dev.fusebox.world.life;
 
 import dev.fusebox.world.cluster.NodeDefect;
+import dev.fusebox.world.cluster.Slowness;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -9,8 +10,17 @@ import java.util.Optional;
  *
  * @param end when its server is repaired, or its outage is over
  * @param reboots whether the repair ends with a new boot
+ * @param slowness present for a slow node
  */
-record Fault(Kind kind, int server, int start, int end, boolean reboots) {
+record Fault(Kind kind, int server, int start, int end, boolean reboots, Optional<Slowness> slowness) {
+    Fault(Kind kind, int server, int start, int end, boolean reboots) {
+        this(kind, server, start, end, reboots, Optional.empty());
+    }
+
+    Fault endingAt(int at) {
+        return new Fault(kind, server, start, at, reboots, slowness);
+    }
+
     /** How a fault shows. */
     enum Kind {
         GPU_RAISES(NodeDefect.GPU_RAISES),
@@ -18,7 +28,7 @@ record Fault(Kind kind, int server, int start, int end, boolean reboots) {
         GPU_HANGS(NodeDefect.GPU_HANGS),
         GPU_LOST(NodeDefect.GPU_LOST),
         DEAD_LINK(NodeDefect.DEAD_LINK),
-        SLOW_NODE(NodeDefect.SLOW),
+        SLOW_NODE,
         LOST_NODE,
         DRAIN,
 
@@ -29,7 +39,8 @@ record Fault(Kind kind, int server, int start, int end, boolean reboots) {
 
         // These concern no server.
         STORAGE_OUTAGE,
-        OPERATOR_OUTAGE;
+        OPERATOR_OUTAGE,
+        LEADER_LOST;
 
         @SuppressWarnings("ImmutableEnumChecker") // An Optional of an enum.
         final Optional<NodeDefect> defect;

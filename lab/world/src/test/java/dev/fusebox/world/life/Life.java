@@ -41,6 +41,8 @@ final class Life implements AutoCloseable {
     private final Deque<Fault> coming;
     private final List<SimulatedJob> jobs;
     private final List<Bookkeeper> books = new ArrayList<>();
+    private final List<SlownessReferee> referees = new ArrayList<>();
+    private final List<Person> people = new ArrayList<>();
     private double begunAt;
     private int storageOutages;
 
@@ -59,6 +61,10 @@ final class Life implements AutoCloseable {
                 .mapToObj(number -> new SimulatedJob(world, settings, rival, number, account, servers::place))
                 .toList();
         idle = new IdleTime(world, () -> jobs.stream().allMatch(job -> job.program.rests()));
+        idle.takesLongSteps = () -> jobs.stream().allMatch(job -> job.program.isSteady());
+        machines.onDrain = this::onDrain;
+        world.referee.onRemoval = pod -> referees.forEach(referee -> referee.onEviction(pod));
+        world.referee.onRecord = (node, entry) -> referees.forEach(referee -> referee.onRecord(node, entry));
     }
 
     /** Starts the jobs, and plays the faults of that many seconds. */
@@ -72,14 +78,27 @@ final class Life implements AutoCloseable {
                 () -> jobs.stream().allMatch(job -> job.program.isSteady()), settings.loadSeconds() + 300)) {
             throw new AssertionError("the jobs do not start" + world.timeline());
         }
-        jobs.forEach(job -> books.add(new Bookkeeper(job.program, account)));
+        jobs.forEach(this::watch);
         begunAt = world.now();
         scheduleNextFault();
         while (now() < seconds) {
             pass(Math.min(seconds - now(), secondsWithoutCall()));
+            books.forEach(book -> book.sample(now()));
+            referees.forEach(SlownessReferee::sample);
+            people.forEach(person -> person.attend(now()));
             jobs.forEach(this::callPersonIfNeeded);
         }
         books.forEach(book -> book.end(now()));
+        world.referee.onRemoval = pod -> {};
+    }
+
+    private void watch(SimulatedJob job) {
+        Bookkeeper book = new Bookkeeper(job.program, account);
+        books.add(book);
+        referees.add(new SlownessReferee(world, job, machines, account, book::onMove));
+        if (settings.person()) {
+            people.add(new Person(world, job, machines, account));
+        }
     }
 
     /** Lets rank 0 of the first job raise before each checkpoint, from a moment at which the job works. */
@@ -104,10 +123,12 @@ final class Life implements AutoCloseable {
         }
     }
 
-    /** A job that waits must meet its person on time. */
+    /** A job that waits or is slow must meet its person on time. */
     private int secondsWithoutCall() {
         boolean waits = jobs.stream().anyMatch(job -> job.workload().isPresent() && !job.program.isSteady());
-        return waits ? PATIENCE_SECONDS / 20 : Integer.MAX_VALUE;
+        return people.stream()
+                .mapToInt(person -> person.idleSeconds(now()))
+                .reduce(waits ? PATIENCE_SECONDS / 20 : Integer.MAX_VALUE, Math::min);
     }
 
     private void pass(int atMost) {
@@ -141,7 +162,7 @@ final class Life implements AutoCloseable {
 
     private void callPersonIfNeeded(SimulatedJob job) {
         Bookkeeper book = books.get(job.number);
-        int workedAt = book.workedAt(now());
+        int workedAt = book.workedAt();
         boolean stuck = now() - workedAt >= PATIENCE_SECONDS
                 && ideal.workedSeconds(job.number, workedAt, now()) >= PATIENCE_SECONDS;
         if (job.workload().isEmpty() || !(stuck || job.hasFailed())) {
@@ -173,9 +194,12 @@ final class Life implements AutoCloseable {
         if (fault.kind() == Kind.OPERATOR_OUTAGE) {
             world.log("FAULT " + fault);
             world.operators.loseAll(seconds);
+        } else if (fault.kind() == Kind.LEADER_LOST) {
+            world.log("FAULT " + fault);
+            world.operators.leader().ifPresent(leader -> leader.lose(seconds));
         } else if (fault.kind() == Kind.STORAGE_OUTAGE) {
             world.log("FAULT " + fault);
-            books.forEach(book -> book.onHit(fault, now()));
+            jobs.forEach(job -> onHit(job, fault));
             countStorageOutages(1);
             world.after(seconds, () -> countStorageOutages(-1));
         } else {
@@ -195,14 +219,31 @@ final class Life implements AutoCloseable {
     private void hit(SimNode node, Fault fault) {
         world.log("FAULT " + fault + " on " + node);
         for (SimulatedJob job : jobs) {
-            job.podOn(node).ifPresent(pod -> {
-                books.get(job.number).onHit(fault, now());
-                hitRank(job, pod, fault.kind());
-            });
+            Optional<SimPod> pod = job.podOn(node);
+            if (fault.kind() == Kind.SLOW_NODE) {
+                books.get(job.number).onSlowNode(fault, pod.isPresent(), now());
+            } else if (pod.isPresent()) {
+                onHit(job, fault);
+                hitRank(job, pod.get(), fault.kind());
+            }
         }
         if (fault.kind().lasts()) {
             machines.breakDown(node, fault, fault.end() - now());
         }
+    }
+
+    private void onHit(SimulatedJob job, Fault fault) {
+        books.get(job.number).onHit(fault, now());
+        referees.get(job.number).onCause();
+    }
+
+    private void onDrain(SimNode node, Fault fault) {
+        jobs.stream().filter(job -> job.podOn(node).isPresent()).forEach(job -> {
+            referees.get(job.number).onCause();
+            if (fault.kind() == Kind.SLOW_NODE) {
+                books.get(job.number).onMove();
+            }
+        });
     }
 
     private static void hitRank(SimulatedJob job, SimPod pod, Kind kind) {

@@ -39,12 +39,15 @@ public final class LifeCommand {
         Lives lives = Lives.play(settings, faults, (rival, timeline) -> write(folder, rival.title + ".txt", timeline));
         write(folder, "progress.svg", LifePicture.of(lives));
         System.out.println(LifeTable.of(lives));
-        lives.of(Rival.FUSEBOX).violations.forEach(System.out::println);
+        for (Account account : lives.accounts().values()) {
+            account.violations.forEach(System.out::println);
+            account.findings.forEach(finding -> System.out.println(finding.rule() + ": " + finding.text()));
+        }
         System.out.println("The picture and the timelines are in " + folder + ".");
         return lives;
     }
 
-    private static void write(Path folder, String name, String text) {
+    static void write(Path folder, String name, String text) {
         try {
             Files.writeString(Files.createDirectories(folder).resolve(name), text);
         } catch (IOException failure) {

@@ -31,7 +31,11 @@ final class LifeTable {
         line("---", rival -> "---:");
         row("calls for a person", account -> String.valueOf(account.calls.size()));
         row("hours lost in all", account -> tenths(account.lostBefore(Integer.MAX_VALUE) / 3_600));
+        row("- to slow nodes", account -> tenths(account.lostToSlowNodes() / 3_600));
         row("- apart from slow nodes", account -> tenths(secondsApartFromSlowNodes(account) / 3_600));
+        row("- of these, unsaved work", account -> tenths(unsavedSeconds(account) / 3_600));
+        row("alerts, looks into the pace", account -> account.alerts + ", " + account.looks);
+        row("slow nodes left, in a running job", account -> account.slowNodesLeft + ", " + account.interruptions);
         List<Kind> kinds = Arrays.stream(Kind.values())
                 .filter(kind -> lives.accounts().values().stream()
                         .anyMatch(account -> account.of(kind).findAny().isPresent()))
@@ -62,8 +66,11 @@ final class LifeTable {
     }
 
     private static double secondsApartFromSlowNodes(Account account) {
-        return account.lostBefore(Integer.MAX_VALUE)
-                - account.of(Kind.SLOW_NODE).mapToDouble(Account.Loss::seconds).sum();
+        return account.lostBefore(Integer.MAX_VALUE) - account.lostToSlowNodes();
+    }
+
+    private static double unsavedSeconds(Account account) {
+        return account.losses.stream().mapToDouble(Account.Loss::unsavedSeconds).sum();
     }
 
     private String costInQuarter(Account account, Kind kind, int quarter) {
@@ -79,7 +86,7 @@ final class LifeTable {
     }
 
     private void line(String title, Function<Rival, String> cell) {
-        text.append(Arrays.stream(Rival.values())
+        text.append(lives.accounts().keySet().stream()
                 .map(rival -> " %16s |".formatted(cell.apply(rival)))
                 .collect(Collectors.joining("", "| %-38s |".formatted(title), "\n")));
     }

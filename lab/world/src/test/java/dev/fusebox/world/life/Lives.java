@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiConsumer;
 
-/** The accounts of all rivals for one trace. */
+/** The accounts of the chosen rivals for one trace. */
 record Lives(Settings settings, List<Fault> faults, Map<Rival, Account> accounts) {
     /** An outage that begins this soon after a fault still hits its recovery. */
     private static final int RECOVERY_SECONDS = 180;
@@ -16,7 +16,10 @@ record Lives(Settings settings, List<Fault> faults, Map<Rival, Account> accounts
     static Lives play(Settings settings, List<Fault> faults, BiConsumer<Rival, String> timelines) {
         Ideal ideal = new Ideal(settings, faults);
         Map<Rival, Account> accounts = new EnumMap<>(Map.of(Rival.IDEAL, ideal.account));
-        for (Rival rival : List.of(Rival.FUSEBOX, Rival.WITHOUT, Rival.CHECKED)) {
+        for (Rival rival : settings.rivals()) {
+            if (rival == Rival.IDEAL) {
+                continue;
+            }
             Life life = new Life(settings, faults, ideal, rival);
             try (life) {
                 life.playFaults(settings.seconds());
@@ -36,6 +39,10 @@ record Lives(Settings settings, List<Fault> faults, Map<Rival, Account> accounts
                         .anyMatch(fault -> fault.kind() == Kind.OPERATOR_OUTAGE
                                 && fault.start() <= at + RECOVERY_SECONDS
                                 && at < fault.end());
+    }
+
+    boolean has(Rival rival) {
+        return accounts.containsKey(rival);
     }
 
     Account of(Rival rival) {

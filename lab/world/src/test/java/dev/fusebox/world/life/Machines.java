@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /** Breaks and repairs nodes, and plays the health checker and the person who close them. */
@@ -17,6 +18,9 @@ final class Machines {
     private static final int CHECKER_SECONDS = 30;
 
     private static final int REBOOT_SECONDS = 180;
+
+    /** Is told of each node that the checker or a person is about to drain, and for which fault. */
+    BiConsumer<SimNode, Fault> onDrain = (node, fault) -> {};
 
     private final World world;
     private final Checker checker;
@@ -34,10 +38,15 @@ final class Machines {
         return open.containsKey(node);
     }
 
+    List<Fault> faultsOf(SimNode node) {
+        return List.copyOf(open.getOrDefault(node, List.of()));
+    }
+
     /** Breaks the node until its repair, which is done after that time. */
     void breakDown(SimNode node, Fault fault, double seconds) {
         open.computeIfAbsent(node, first -> new ArrayList<>()).add(fault);
         fault.kind().defect.ifPresent(node.defects::add);
+        fault.slowness().ifPresent(node::slowDown);
         if (fault.kind() == Kind.LOST_NODE) {
             node.powerOff();
         } else if (fault.kind() == Kind.DRAIN) {
@@ -47,12 +56,24 @@ final class Machines {
         if (checker != Checker.NONE && fault.kind() != Kind.DRAIN && seconds > CHECKER_SECONDS) {
             world.after(CHECKER_SECONDS, () -> check(node, fault));
         }
-        world.after(Math.max(2, seconds), () -> repair(node, fault));
+        world.afterIdleTime(Math.max(2, seconds), () -> repair(node, fault));
     }
 
     /** Cordons all broken nodes until their repair, as a person does who looks into a job. */
     void cordonAllBroken() {
         world.nodes.forEach(node -> open.getOrDefault(node, List.of()).forEach(fault -> cordon(node, fault)));
+    }
+
+    /** Drains a slow node, which stays cordoned until its repair. */
+    void drainForSlowness(SimNode node) {
+        List<Fault> faults = faultsOf(node);
+        faults.forEach(fault -> cordon(node, fault));
+        drain(node, faults.getFirst());
+    }
+
+    private void drain(SimNode node, Fault fault) {
+        onDrain.accept(node, fault);
+        node.evictAll();
     }
 
     /** Returns the nodes that work, and have no fault. */
@@ -66,7 +87,7 @@ final class Machines {
         if (checker == Checker.DRAINS && fault.kind() == Kind.LOST_NODE) {
             node.delete();
         } else if (checker == Checker.DRAINS) {
-            node.evictAll();
+            drain(node, fault);
         }
     }
 
@@ -82,7 +103,7 @@ final class Machines {
         } else if (fault.reboots() && node.pods().stream().noneMatch(SimPod::isLive)) {
             cordon(node, fault);
             node.powerOff();
-            world.after(REBOOT_SECONDS, () -> boot(node, fault));
+            world.afterIdleTime(REBOOT_SECONDS, () -> boot(node, fault));
         } else {
             reopen(node, fault);
         }
@@ -99,6 +120,7 @@ final class Machines {
     private void reopen(SimNode node, Fault fault) {
         world.log("REPAIRED " + node);
         fault.kind().defect.ifPresent(node.defects::remove);
+        fault.slowness().ifPresent(node::repair);
         List<Fault> left = open.getOrDefault(node, new ArrayList<>());
         left.remove(fault);
         boolean closed = left.stream().anyMatch(cordoned::contains);

@@ -1,17 +1,24 @@
 package dev.fusebox.world.life;
 
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * What a life is made of. lab/world/README.md describes each setting.
  *
  * @param servers of each job
  * @param pods that are simulated for each job
+ * @param habits whether the program's pace varies for innocent causes
+ * @param sysfs whether the pods see their links
+ * @param person whether a person looks into a slow job
  */
 record Settings(
         Optional<Path> trace,
@@ -25,15 +32,33 @@ record Settings(
         boolean steps,
         Checker checker,
         boolean softTaints,
-        int autoscalerSeconds) {
+        int autoscalerSeconds,
+        Saving saving,
+        boolean habits,
+        boolean sysfs,
+        boolean person,
+        Set<Rival> rivals) {
     static final int DAY = 86_400;
-    private static final int FEW_PODS = 4;
+    private static final int FEW_PODS = 8;
 
     /** What another tool does about a broken node. */
     enum Checker {
         NONE,
         CORDONS,
         DRAINS
+    }
+
+    /**
+     * How the program saves, and what its owner has told Fusebox about that.
+     *
+     * @param everySeconds 0 for a program without checkpoints
+     * @param statedSeconds the profile's {@code unsavedWorkSeconds}
+     * @param withinSeconds the option {@code --save-within}, with which the program also saves on SIGTERM; or 0
+     */
+    record Saving(int everySeconds, OptionalInt statedSeconds, int withinSeconds) {
+        double meanUnsavedSeconds() {
+            return everySeconds > 0 ? everySeconds / 2.0 : Double.MAX_VALUE;
+        }
     }
 
     /** Reads a line whose values have no spaces. */
@@ -62,15 +87,39 @@ record Settings(
                 number(given, "spares", 12, 0, 1_000),
                 number(given, "pods", Math.min(FEW_PODS, servers), 2, servers),
                 number(given, "load", 60, 1, 1_200),
-                choice(given, "steps", "yes", "no").equals("yes"),
+                choice(given, "steps", "no", "yes").equals("yes"),
                 Checker.valueOf(
                         choice(given, "checker", "none", "cordons", "drains").toUpperCase(Locale.ROOT)),
                 choice(given, "soft-taints", "weighed", "ignored").equals("weighed"),
-                number(given, "autoscaler", 0, 0, 3_600));
+                number(given, "autoscaler", 0, 0, 3_600),
+                new Saving(
+                        given.remove("checkpoint", "never") ? 0 : number(given, "checkpoint", 3_600, 1, 7 * DAY),
+                        given.containsKey("unsaved")
+                                ? OptionalInt.of(number(given, "unsaved", 0, 0, 7 * DAY))
+                                : OptionalInt.empty(),
+                        number(given, "save-within", 0, 0, 600)),
+                choice(given, "habits", "drawn", "none").equals("drawn"),
+                choice(given, "sysfs", "visible", "hidden").equals("visible"),
+                choice(given, "person", "yes", "no").equals("yes"),
+                rivals(given));
         if (!given.isEmpty()) {
             throw new IllegalArgumentException("a life has no setting " + String.join(" or ", given.keySet()));
         }
         return settings;
+    }
+
+    /** The ideal costs no time, so it is always among them. */
+    private static Set<Rival> rivals(Map<String, String> given) {
+        String text = Optional.ofNullable(given.remove("rivals")).orElse("fusebox,without,checker");
+        Set<Rival> rivals = EnumSet.of(Rival.IDEAL);
+        for (String name : text.split(",", -1)) {
+            rivals.add(Stream.of(Rival.values())
+                    .filter(rival -> rival.title.equalsIgnoreCase(name))
+                    .findFirst()
+                    .orElseThrow(() -> new IllegalArgumentException(
+                            "rivals must list fusebox, without or checker, but has '" + name + "'")));
+        }
+        return rivals;
     }
 
     private static int number(Map<String, String> given, String name, int usual, int least, int most) {

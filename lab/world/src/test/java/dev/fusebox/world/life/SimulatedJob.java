@@ -1,8 +1,15 @@
 package dev.fusebox.world.life;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.world.cluster.BareJob;
 import dev.fusebox.world.cluster.FailurePolicy;
+import dev.fusebox.world.cluster.Habits;
 import dev.fusebox.world.cluster.IndexedWorkload;
+import dev.fusebox.world.cluster.PaceHistory;
+import dev.fusebox.world.cluster.PaceMeter;
+import dev.fusebox.world.cluster.PaceReports;
 import dev.fusebox.world.cluster.Program;
 import dev.fusebox.world.cluster.ProgramProbes;
 import dev.fusebox.world.cluster.SimGroup;
@@ -36,6 +43,8 @@ final class SimulatedJob {
     private final Rival rival;
     private final Account account;
     private final Consumer<IndexedWorkload> onSubmit;
+    private final PaceMeter meter;
+    private int acceptances;
     private Optional<Submission> submission = Optional.empty();
 
     private record Submission(
@@ -56,9 +65,19 @@ final class SimulatedJob {
         this.onSubmit = onSubmit;
         program = new Program(world, settings.pods());
         program.reportsSteps = settings.steps();
+        program.skipsWholeLoads = true;
         program.startSeconds = settings.loadSeconds();
         SplittableRandom random = new SplittableRandom(31L * settings.seed() + number);
-        program.defectStep = () -> (int) DrawnTrace.logUniform(random, 1, LATEST_DEFECT_STEP);
+        program.defectStep = () -> (int) Habits.logUniform(random, 1, LATEST_DEFECT_STEP);
+        program.saves = settings.saving().everySeconds() > 0;
+        program.checkpointSteps = Math.max(1, settings.saving().everySeconds());
+        program.savesOnSignal = settings.saving().withinSeconds() > 0;
+        SplittableRandom draws = new SplittableRandom(31L * settings.seed() + number).split();
+        Habits habits = settings.habits()
+                ? Habits.draw(draws, settings.pods(), settings.seconds())
+                : Habits.even(settings.pods());
+        world.log(habits.toString());
+        meter = new PaceMeter(world, program, habits, draws.nextLong());
     }
 
     static String namespace(int number) {
@@ -66,16 +85,21 @@ final class SimulatedJob {
     }
 
     void submit() {
+        int saveWithin = settings.saving().withinSeconds();
         UnattendedJob.Shape shape = new UnattendedJob.Shape(
-                SimOwner.JOB_SET, settings.pods(), 1, settings.pods(), GRACE_SECONDS, false, false);
+                SimOwner.JOB_SET, settings.pods(), 1, settings.pods(), GRACE_SECONDS + saveWithin, false, false);
         FailurePolicy policy = rival == Rival.CHECKED
                 ? new FailurePolicy(false, 0, true, true, Integer.MAX_VALUE)
                 : FailurePolicy.RECOMMENDED_JOB_SET;
         if (rival == Rival.FUSEBOX) {
-            UnattendedJob ours = new UnattendedJob(world, namespace(number), shape, "unattended", policy, 0);
+            UnattendedJob ours = new UnattendedJob(world, namespace(number), shape, "unattended", policy, saveWithin);
             ours.job.statesRanksUnder = Optional.of("unattended");
             ours.run(program);
-            ours.job.saveSeconds = OptionalDouble.of(1);
+            ours.job.saveSeconds = OptionalDouble.of(Math.max(1, saveWithin / 2.0));
+            settings.saving().statedSeconds().ifPresent(ours::stateUnsavedWork);
+            PaceReports reports = new PaceReports(world, ours.job, meter, settings.seed());
+            reports.countsSteps = settings.steps();
+            reports.hidesLinks = !settings.sysfs();
             world.referee.judgeOnlyNotices();
             submission = Optional.of(new Submission(
                     ours.group, ours.workload, Optional.of(ours), ProgramProbes.watch(world, ours.job, program)));
@@ -109,6 +133,26 @@ final class SimulatedJob {
 
     Optional<IndexedWorkload> workload() {
         return submission.map(Submission::workload);
+    }
+
+    /** Returns what the group's status says of the job's pace. */
+    JsonNode pace() {
+        return submission.map(current -> current.group().status().path("pace")).orElse(MissingNode.getInstance());
+    }
+
+    boolean alerts() {
+        return pace().hasNonNull("slowdown");
+    }
+
+    PaceHistory history() {
+        return meter.history;
+    }
+
+    /** Does what {@code kubectl fusebox resume} does. */
+    void acceptPace() {
+        meter.history.accept();
+        String patch = "{'metadata':{'annotations':{'%s':'%d'}}}".formatted(GroupSpec.RESUME, ++acceptances);
+        submission.ifPresent(current -> world.api.merge(current.group().path, patch));
     }
 
     boolean hasFailed() {

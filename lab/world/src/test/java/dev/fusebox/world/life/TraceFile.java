@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.fusebox.world.cluster.Slowness;
 import dev.fusebox.world.life.Fault.Kind;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -30,6 +31,13 @@ final class TraceFile {
     /** The servers of the published trace. Those without a fault are not in the file. */
     private static final int SERVERS = 400;
 
+    /** The descriptions of the faults with which a server still works. No description has two causes. */
+    private static final Map<Slowness.Cause, String> SLOW = Map.of(
+            Slowness.Cause.PCIE_WIDTH, ".*[Ww]idth low",
+            Slowness.Cause.PORT_RATE, ".*Speed low",
+            Slowness.Cause.HEAT, "GPU Temperature High",
+            Slowness.Cause.P2P, ".*Bandwidth Low");
+
     private TraceFile() {}
 
     /** Returns the faults of as many drawn servers as the life has. Throws an IllegalArgumentException for a wrong file. */
@@ -46,6 +54,7 @@ final class TraceFile {
                     path + " has " + servers.size() + " servers, but the life needs " + settings.allServers());
         }
         Collections.shuffle(servers, random);
+        SplittableRandom sizes = DrawnTrace.sizes(settings);
         List<Fault> faults = new ArrayList<>();
         Map<String, Deque<Integer>> open = new HashMap<>();
         for (JsonNode event : events) {
@@ -59,11 +68,12 @@ final class TraceFile {
             if (isStart(event)) {
                 begun.add(faults.size());
                 Kind kind = kind(type).orElse(Kind.DRAIN);
-                faults.add(new Fault(kind, server, at, Math.max(at, settings.seconds()), random.nextBoolean()));
+                Optional<Slowness> slowness = slowCause(type).map(cause -> Slowness.draw(cause, sizes));
+                faults.add(
+                        new Fault(kind, server, at, Math.max(at, settings.seconds()), random.nextBoolean(), slowness));
             } else if (!begun.isEmpty()) {
                 int index = begun.remove();
-                Fault fault = faults.get(index);
-                faults.set(index, new Fault(fault.kind(), server, fault.start(), at, fault.reboots()));
+                faults.set(index, faults.get(index).endingAt(at));
             }
         }
         faults.removeIf(fault -> fault.start() >= settings.seconds());
@@ -119,7 +129,7 @@ final class TraceFile {
     /** A fault that a program would not notice, such as that of a fan, is a drain. One of unknown cause crashes a rank once. */
     private static Optional<Kind> kind(JsonNode type) {
         String description = type.path("Desc").asText();
-        if (description.matches(".*([Ww]idth|Speed) low|.*Bandwidth Low|GPU Temperature High")) {
+        if (slowCause(type).isPresent()) {
             return Optional.of(Kind.SLOW_NODE);
         }
         return switch (type.path("Class").asText()) {
@@ -141,6 +151,14 @@ final class TraceFile {
                 Optional.of(description.equals("Remote Optical Module Failure") ? Kind.DEAD_LINK : Kind.DRAIN);
             default -> Optional.empty();
         };
+    }
+
+    private static Optional<Slowness.Cause> slowCause(JsonNode type) {
+        String description = type.path("Desc").asText();
+        return SLOW.entrySet().stream()
+                .filter(cause -> description.matches(cause.getValue()))
+                .map(Map.Entry::getKey)
+                .findFirst();
     }
 
     private static Kind ofGpu(String description) {

@@ -78,7 +78,7 @@ class TraceTest {
             days             | 'days' is not of the form NAME=VALUE
             day=3            | a life has no setting day
             servers=3 pods=4 | pods must be a number from 2 to 3, but is '4'
-            steps=1          | steps must be yes or no, but is '1'
+            steps=1          | steps must be no or yes, but is '1'
             """, quoteCharacter = '"')
     void wrongSettingIsRefused(String words, String message) {
         assertThatIllegalArgumentException()
@@ -104,9 +104,11 @@ class TraceTest {
                 new Fault(Kind.GPU_HANGS, 0, 1_000, 5_000, false),
                 new Fault(Kind.CRASH, 0, 2_000, 2_000, false),
                 new Fault(Kind.LOST_NODE, 1, 3_000, 9_000, false));
-        Ideal ideal = new Ideal(Settings.parse("servers=2 spares=1 days=1"), faults);
+        Ideal ideal = new Ideal(Settings.parse("servers=2 spares=1 days=1 checkpoint=30"), faults);
 
-        assertThat(ideal.account.losses).extracting(Account.Loss::seconds).containsExactly(75.0, 2_075.0);
-        assertThat(ideal.workedSeconds(0, 2_000, 6_000)).isEqualTo(4_000 - 2_075);
+        assertThat(ideal.account.losses)
+                .extracting(Account.Loss::seconds, Account.Loss::unsavedSeconds)
+                .containsExactly(tuple(60.0, 15.0), tuple(2_060.0, 15.0));
+        assertThat(ideal.workedSeconds(0, 2_000, 6_000)).isEqualTo(4_000 - 2_060);
     }
 }

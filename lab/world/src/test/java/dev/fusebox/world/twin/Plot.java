@@ -164,6 +164,10 @@ record Plot(int seed, Manifest manifest, int pods, Cluster cluster, Code code, L
         return new UnattendedJob.Shape(manifest.owner, pods, 1, pods, code.graceSeconds, false, false);
     }
 
+    boolean hasSlowNode() {
+        return events.stream().anyMatch(event -> event.fault == TwinFault.SLOW_NODE);
+    }
+
     /** Returns when the last fault has begun, and those that pass have passed. */
     int calmAt() {
         return events.stream()

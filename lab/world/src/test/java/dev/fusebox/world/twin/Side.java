@@ -5,13 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fusebox.operator.rules.Limits;
 import dev.fusebox.world.cluster.BareJob;
 import dev.fusebox.world.cluster.Excuses;
+import dev.fusebox.world.cluster.Habits;
 import dev.fusebox.world.cluster.IdleTime;
 import dev.fusebox.world.cluster.IndexedWorkload;
 import dev.fusebox.world.cluster.NodeDefect;
+import dev.fusebox.world.cluster.PaceMeter;
+import dev.fusebox.world.cluster.PaceReports;
 import dev.fusebox.world.cluster.Program;
 import dev.fusebox.world.cluster.ProgramProbes;
 import dev.fusebox.world.cluster.Scheduler;
 import dev.fusebox.world.cluster.SimNode;
+import dev.fusebox.world.cluster.Slowness;
 import dev.fusebox.world.cluster.UnattendedJob;
 import dev.fusebox.world.cluster.World;
 import java.util.Optional;
@@ -31,6 +35,11 @@ final class Side implements AutoCloseable {
     /** A defect strikes by this step of a run, so before the job could count as complete. */
     static final int LATEST_DEFECT_STEP = 60;
 
+    /** A job with a slow node works for an hour before it, to have a usual pace, and for three hours with it. */
+    private static final int USUAL_SECONDS = 3_600;
+
+    private static final int SLOW_SECONDS = 3 * 3_600;
+
     private static final int CHECKER_SECONDS = 30;
     private static final int MAX_PODS = 1_000;
     private static final int LONGEST_SKIP_SECONDS = 180;
@@ -46,6 +55,9 @@ final class Side implements AutoCloseable {
     private double stepsAtBeginning;
     private int pending;
     private int calmAt;
+
+    /** A job that has just worked on a slow node may be moving, and is not given up before this time. */
+    private int movesUntil;
 
     /** How a side stands. */
     enum Fate {
@@ -81,6 +93,7 @@ final class Side implements AutoCloseable {
                                 plot.code().saveSeconds())
                         .workload);
         idle = new IdleTime(world, () -> skipsIdleTime && program.rests());
+        idle.takesLongSteps = () -> plot.hasSlowNode() && program.isSteady();
         excuses = job.map(ours -> new Excuses(world, ours, program));
     }
 
@@ -91,6 +104,9 @@ final class Side implements AutoCloseable {
         assertThat(world.runUntil(() -> program.steadySeconds() > 2 * Program.CRASH_STEP, 120))
                 .as("the job starts")
                 .isTrue();
+        if (plot.hasSlowNode()) {
+            idle.runUntil(() -> false, USUAL_SECONDS, program::skip);
+        }
         program.startSeconds = plot.code().startSeconds();
         SplittableRandom steps = new SplittableRandom(plot.seed());
         program.defectStep = () -> steps.nextInt(1, LATEST_DEFECT_STEP + 1);
@@ -122,11 +138,32 @@ final class Side implements AutoCloseable {
         if (plot.events().stream().anyMatch(event -> event.fault().needsProbes())) {
             ProgramProbes.watch(world, ours.job, program);
         }
+        if (plot.hasSlowNode()) {
+            PaceMeter meter = new PaceMeter(world, program, Habits.even(plot.pods()), plot.seed());
+            new PaceReports(world, ours.job, meter, plot.seed()).countsSteps =
+                    plot.code().reportsSteps();
+            if (ours.job.statesRanksUnder.orElseThrow().equals("unattended")) {
+                ours.stateUnsavedWork(program.checkpointSteps);
+            }
+        }
+    }
+
+    /** Makes the node slow for good, by a cause and a size that both sides share. */
+    void slowDown(SimNode node) {
+        Slowness slowness = Slowness.draw(new SplittableRandom(plot.seed()).split());
+        world.log(node + " has " + slowness);
+        node.slowDown(slowness);
+        calmAt = Math.max(calmAt, now() + SLOW_SECONDS);
+        closeIfChecked(node);
     }
 
     /** Gives the node a defect for good. */
     void breakDown(SimNode node, NodeDefect defect) {
         node.defects.add(defect);
+        closeIfChecked(node);
+    }
+
+    private void closeIfChecked(SimNode node) {
         if (plot.cluster().checker()) {
             world.after(CHECKER_SECONDS, () -> node.setUnschedulable(true));
         }
@@ -152,9 +189,12 @@ final class Side implements AutoCloseable {
     Fate runUntil(BooleanSupplier over) {
         while (fate() == Fate.OPEN
                 && (program.steadySeconds() > 0
-                        || now() < plot.calmAt()
+                        || now() < Math.max(plot.calmAt(), movesUntil)
                         || !(world.isOutOfHosts() || over.getAsBoolean()))) {
             program.skip(idle.skip(secondsWithoutVerdict()));
+            if (program.isSteady() && program.slowdown() > 0) {
+                movesUntil = now() + LONGEST_SKIP_SECONDS + plot.code().graceSeconds() + program.startSeconds;
+            }
             world.run(1);
         }
         return fate();
@@ -181,9 +221,9 @@ final class Side implements AutoCloseable {
         return (int) (world.now() - begunAt);
     }
 
-    /** Returns the time that has not gone into steps that last. A step that a slow node stretches counts as whole. */
+    /** Returns the time that has not gone into steps that last. That includes what a slow node adds to each step. */
     int lostSeconds() {
-        return (int) Math.round(now() - (program.progress() - stepsAtBeginning) - program.slowedSeconds());
+        return (int) Math.round(now() - (program.progress() - stepsAtBeginning));
     }
 
     @Override

@@ -234,7 +234,7 @@ enum TwinFault {
             case GPU_ABORTS -> side.breakDown(node, NodeDefect.GPU_ABORTS);
             case GPU_HANGS -> side.breakDown(node, NodeDefect.GPU_HANGS);
             case GPU_LOST -> side.breakDown(node, NodeDefect.GPU_LOST);
-            case SLOW_NODE -> side.breakDown(node, NodeDefect.SLOW);
+            case SLOW_NODE -> side.slowDown(node);
             case DEAD_LINK -> side.breakDown(node, NodeDefect.DEAD_LINK);
             default -> {
                 side.breakDown(node, NodeDefect.GPU_RAISES);
