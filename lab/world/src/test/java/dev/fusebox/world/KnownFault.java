@@ -25,6 +25,6 @@ public enum KnownFault {
     SERVER_WAITS_FOR_OPERATOR,
     /** With both labels, a healthy server loads once more if its agents lose each other for 10 s or longer. */
     BLOCKED_PORT_RESTARTS_SERVER,
-    /** The job stays on a slow node until its repair. */
+    /** A job works on a slow node for half an hour at least, and without a degraded link until a person drains it. */
     SLOW_NODE
 }

@@ -1,5 +1,8 @@
 package dev.fusebox.world.cluster;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.fusebox.operator.kubernetes.ApiServerModel;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
@@ -9,7 +12,7 @@ import java.util.function.Predicate;
  * Skips the time in which nothing happens. The wall clock and the operators' monotonic clocks jump, in steps of a
  * fiftieth of the quiet time so far. After each step, the hubs get the renewals that they have missed, and do a round of
  * their periodic work. So a deadline of the operator fires at most 2 % and 14 s late, and its first effect ends the skip.
- * Within a long step, the leader gets the reports of each job's pace at short intervals, and evaluates the job every ten minutes.
+ * Within a long step, the leader gets the reports of each job's pace at short intervals.
  *
  * <p>The agents of a job that works stand still, and their monotonic clocks leave the time out, because they would take
  * a jump for a freeze. While a job has no command, its agents' clocks jump too, and the world runs after each step.
@@ -33,8 +36,8 @@ public final class IdleTime {
     /** Two such gaps just fill a block of five minutes, so the operator's blocks are as long as with real summaries. */
     private static final long REPORT_NANOS = World.nanos(155);
 
-    /** Evaluations take most of a run's time. */
-    private static final int REPORTS_PER_EVALUATION = 4;
+    /** Within a step, the leader evaluates the job after this many reports. Evaluations take most of a run's time. */
+    public int reportsPerEvaluation = 48;
 
     /** While this holds, the steps are a fifth of the quiet time, so a deadline of the operator may be that late. */
     public BooleanSupplier takesLongSteps = () -> false;
@@ -49,10 +52,26 @@ public final class IdleTime {
         this.alarms = world.alarms;
         this.workloadsRest = workloadsRest;
         world.api.model.watch(change -> {
-            if (!change.path().contains("/leases/")) {
+            if (!change.path().contains("/leases/") && !changesOnlyPace(change)) {
                 alarms.stir();
             }
         });
+    }
+
+    /** Such a write ends a skip too, but no agent or controller reacts to it, so the next skip may follow at once. */
+    private static boolean changesOnlyPace(ApiServerModel.Change change) {
+        return change.after().path("status").has("pace")
+                && change.before().path("status").has("pace")
+                && withoutPace(change.before()).equals(withoutPace(change.after()));
+    }
+
+    /** The messages of the conditions repeat the figures. */
+    private static JsonNode withoutPace(JsonNode group) {
+        ObjectNode copy = group.deepCopy();
+        copy.withObjectProperty("metadata").remove("resourceVersion");
+        copy.withObjectProperty("status").remove(List.of("pace", "problems"));
+        copy.at("/status/conditions").forEach(condition -> ((ObjectNode) condition).remove("message"));
+        return copy;
     }
 
     /** Runs until the condition holds, at most for that long, and passes the skipped seconds on. Returns whether it holds. */
@@ -136,9 +155,10 @@ public final class IdleTime {
         for (int report = 1; reports && idle && left > REPORT_NANOS; report++) {
             alarms.skip(REPORT_NANOS);
             left -= REPORT_NANOS;
-            if (report % REPORTS_PER_EVALUATION == 0) {
+            if (report % reportsPerEvaluation == 0) {
                 replicas.forEach(Replica::catchUp);
                 idle = all(replicas, Replica::turnsWithoutEffect);
+                left = replicas.stream().anyMatch(Replica::defersStatus) ? 0 : left;
             } else {
                 idle = all(replicas, Replica::readsPaceWithoutEffect);
             }
@@ -150,9 +170,6 @@ public final class IdleTime {
         for (int tick = 0; tick < TICKS && idle; tick++) {
             alarms.skip(TICK_NANOS);
             idle = all(replicas, Replica::turnsWithoutEffect);
-        }
-        if (!idle) {
-            alarms.stir();
         }
         return idle;
     }

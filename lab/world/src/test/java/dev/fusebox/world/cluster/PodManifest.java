@@ -33,7 +33,8 @@ record PodManifest(SimGroup group, int host, OptionalInt index) {
         String containers = group.job
                 .map(job -> "'containers':[{'name':'app','command':['/fusebox/bin/fusebox-run',"
                         + (job.labelled ? "'--torchrun'," : "") + "'--','train']"
-                        + (job.labelled ? ",'env':[" + variables(job) + "]" : "") + "}],"
+                        + (job.labelled ? ",'env':[" + variables(job) + "]" : "")
+                        + (job.pace.isPresent() ? ",'resources':{'limits':" + SimNode.GPUS + "}" : "") + "}],"
                         + (index.isPresent() && group.owner.finishes()
                                 ? "'restartPolicy':'" + (group.restartsContainers() ? "OnFailure" : "Never") + "',"
                                 : "")

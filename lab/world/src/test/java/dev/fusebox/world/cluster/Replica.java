@@ -50,6 +50,9 @@ public final class Replica implements LeadershipListener {
     /** True in a turn of skipped time, until the hub has had an effect. */
     private boolean idle;
 
+    /** True in all of that turn. Each effect stirs the world, but a status does so only when it is stored. */
+    private boolean skipping;
+
     /** The election's clock leaves skipped time out. This is how much of it there was when the term began. */
     private long skippedBeforeTermNanos;
 
@@ -168,6 +171,11 @@ public final class Replica implements LeadershipListener {
                 (uid, stream) -> hub.receive(new HubInput.AgentReported(uid, stream.paceSummary()), now)));
     }
 
+    /** Returns whether the hub delays the write of a status. */
+    boolean defersStatus() {
+        return hub.all().stream().anyMatch(state -> !hub.latest(state.key()).equals(Optional.of(state)));
+    }
+
     /** Lets the hub do what is due, and returns whether that has no effect. */
     boolean turnsWithoutEffect() {
         return hasNoEffect(this::turn);
@@ -175,7 +183,9 @@ public final class Replica implements LeadershipListener {
 
     private boolean hasNoEffect(Runnable work) {
         idle = true;
+        skipping = true;
         work.run();
+        skipping = false;
         boolean stayedIdle = idle;
         idle = false;
         return stayedIdle;
@@ -213,6 +223,9 @@ public final class Replica implements LeadershipListener {
             // The hub reviews its rights every ten minutes, and the model grants them all.
             inbox.add(new HubInput.TaskEnded(review, Result.DONE));
             return;
+        }
+        if (skipping && !(effect instanceof HubEffect.WriteStatus)) {
+            world.alarms.stir();
         }
         idle = false;
         switch (effect) {

@@ -17,6 +17,9 @@ public final class SimNode {
     /** The taint with which a cloud reports a machine as off. */
     public static final String SHUTDOWN = "node.cloudprovider.kubernetes.io/shutdown";
 
+    /** The devices of each node. A job that reports its pace asks for all of them. */
+    public static final String GPUS = "{'nvidia.com/gpu':'2'}";
+
     static final String NODES = "/api/v1/nodes/";
     static final String LEASES = "/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/";
     static final String FENCES = "/apis/fence.example/v1/namespaces/fusebox-system/fences/";
@@ -72,8 +75,8 @@ public final class SimNode {
 
     private void register() {
         world.api.store(
-                path, "{'metadata':{'name':'%s','uid':'%s-%d'},'spec':{},'status':{}}".formatted(name, name, (long)
-                                world.now()));
+                path, "{'metadata':{'name':'%s','uid':'%s-%d'},'spec':{},'status':{'capacity':%s}}"
+                        .formatted(name, name, (long) world.now(), GPUS));
         ready = false;
         heldByPerson = false;
     }

@@ -33,6 +33,8 @@ record InnocentMonth(int seed, String words, Account account, String timeline) {
         Settings settings = Settings.parse(words);
         List<Fault> faults = faults(settings, random);
         Life life = new Life(settings, faults, new Ideal(settings, faults), Rival.FUSEBOX);
+        // The shortest alert lasts ten minutes, and must not fall between two evaluations.
+        life.idle.reportsPerEvaluation = 4;
         try (life) {
             life.playFaults(settings.seconds());
         }

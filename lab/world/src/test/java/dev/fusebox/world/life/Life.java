@@ -31,13 +31,13 @@ final class Life implements AutoCloseable {
 
     final World world;
     final Account account = new Account();
+    final IdleTime idle;
 
     private final Settings settings;
     private final Ideal ideal;
     private final Rival rival;
     private final Machines machines;
     private final Servers servers;
-    private final IdleTime idle;
     private final Deque<Fault> coming;
     private final List<SimulatedJob> jobs;
     private final List<Bookkeeper> books = new ArrayList<>();

@@ -13,6 +13,9 @@ import org.junit.jupiter.api.Test;
 
 /** Each drawn life keeps all {@link Bounds} but the marked ones. {@code lab/world/run life} takes the same settings. */
 class LivesTest {
+    /** With hourly checkpoints, luck would decide the comparisons of a short life. A later setting replaces one of these. */
+    private static final String SHORT = "pods=4 checkpoint=30 unsaved=30 steps=yes habits=none ";
+
     private static final String BESIDE_CHECKER = "less time lost than with a checker";
     private static final String BESIDE_NOTHING = "less time lost than without Fusebox";
 
@@ -44,17 +47,17 @@ class LivesTest {
     @Test
     @Tag("long")
     void twoServersWithManyDrains() {
-        judge("seed=15320 servers=2 spares=2 days=900", Map.of());
+        judge("seed=15320 servers=2 pods=2 spares=2 days=900", Map.of());
     }
 
     @Test
     @Tag("long")
     void yearOfAProgramWithoutSteps() {
-        judge("steps=no", Map.of("cost of slow node", SLOW_NODE, BESIDE_NOTHING, SLOW_NODE, BESIDE_CHECKER, SLOW_NODE));
+        judge("steps=no", Map.of("cost of slow node", SLOW_NODE, BESIDE_CHECKER, SLOW_NODE));
     }
 
     private static void judge(String words, Map<String, KnownFault> marks) {
-        Settings settings = Settings.parse(words);
+        Settings settings = Settings.parse(SHORT + words);
         Lives lives = LifeCommand.play(settings, DrawnTrace.all(settings), Path.of("target/life"));
         new ExpectedFailures<>(marks).judge(Bounds.of(lives), Bound::name, Bound::kept);
     }

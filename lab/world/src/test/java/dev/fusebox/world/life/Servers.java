@@ -53,8 +53,8 @@ final class Servers {
         IntStream.range(nodes.size(), settings.allServers())
                 .forEach(i -> world.api.store(
                         "/api/v1/nodes/full" + i,
-                        "{'metadata':{'name':'full%1$d','uid':'full%1$d'},'spec':{},'status':{'conditions':[{'type':'Ready','status':'True'}]}}"
-                                .formatted(i)));
+                        "{'metadata':{'name':'full%1$d','uid':'full%1$d'},'spec':{},'status':{'capacity':%2$s,'conditions':[{'type':'Ready','status':'True'}]}}"
+                                .formatted(i, SimNode.GPUS)));
     }
 
     /** Returns the number of nodes that a world needs. */

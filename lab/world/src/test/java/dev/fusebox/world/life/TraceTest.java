@@ -3,12 +3,15 @@ package dev.fusebox.world.life;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.tuple;
+import static org.assertj.core.api.Assertions.within;
 
+import dev.fusebox.world.cluster.Slowness;
 import dev.fusebox.world.life.Fault.Kind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -78,6 +81,7 @@ class TraceTest {
             days             | 'days' is not of the form NAME=VALUE
             day=3            | a life has no setting day
             servers=3 pods=4 | pods must be a number from 2 to 3, but is '4'
+            rivals=jobset    | rivals must list fusebox, without or checker, but has 'jobset'
             steps=1          | steps must be no or yes, but is '1'
             """, quoteCharacter = '"')
     void wrongSettingIsRefused(String words, String message) {
@@ -96,6 +100,30 @@ class TraceTest {
 
         assertThat(faults.size() / 10).isBetween(555, 615);
         assertThat(hours[hours.length / 2]).isBetween(17, 23);
+    }
+
+    @Test
+    void drawnSlowNodesCostFromNothingToTwiceAStepAndAQuarterInTheMiddle() {
+        double[] sizes = DrawnTrace.all(Settings.parse("servers=988 days=3490")).stream()
+                .flatMap(fault -> fault.slowness().stream())
+                .mapToDouble(Slowness::size)
+                .sorted()
+                .toArray();
+
+        assertThat(sizes[sizes.length / 10]).isZero();
+        assertThat(sizes[sizes.length / 2]).isBetween(0.2, 0.3);
+        assertThat(sizes[sizes.length - 1]).isBetween(1.9, 2.0);
+    }
+
+    /** A fifth of the time is lost on the slow node. The next checkpoint is 1800 steps away, and a start takes 60 s. */
+    @ParameterizedTest
+    @CsvSource({"1, 80000, 510", "1, 2000, 200", "0, 80000, 15800"})
+    void idealLeavesASlowNodeAfterACheckpointUnlessStayingCostsLess(int spares, int repairedAt, double lost) {
+        Optional<Slowness> slowness = Optional.of(new Slowness(Slowness.Cause.HEAT, 0.25));
+        List<Fault> faults = List.of(new Fault(Kind.SLOW_NODE, 0, 1_000, repairedAt, false, slowness));
+        Ideal ideal = new Ideal(Settings.parse("servers=2 days=1 spares=" + spares), faults);
+
+        assertThat(ideal.account.lostToSlowNodes()).isCloseTo(lost, within(0.01));
     }
 
     @Test
