@@ -5,6 +5,9 @@ import java.util.List;
 
 /** The true pace of a job's last day of training, in parts of five minutes. Starts, saves and evaluations are left out. */
 public final class PaceHistory {
+    /** An alert is due at 5 %. The operator's blocks and this half hour do not begin together. */
+    public static final double LEAST_SLOWDOWN = 0.04;
+
     private static final int PART_SECONDS = 300;
     private static final int HALF_HOUR = 6;
     private static final int HOUR = 12;
@@ -12,6 +15,9 @@ public final class PaceHistory {
 
     /** Steps per second, oldest first. */
     private final List<Double> parts = new ArrayList<>();
+
+    /** The pace before a slowdown that had an alert, and has neither ended nor been accepted; otherwise 0. */
+    private double held;
 
     private double seconds;
     private double steps;
@@ -24,26 +30,39 @@ public final class PaceHistory {
             seconds = 0;
             steps = 0;
             keep(DAY);
+            if (held > 0 && held / mean(parts.size() - HALF_HOUR, HALF_HOUR) - 1 < LEAST_SLOWDOWN) {
+                held = 0;
+            }
         }
     }
 
     /** Makes the last half hour the whole past, as when a person accepts its pace. */
     public void accept() {
         keep(HALF_HOUR);
+        held = 0;
+    }
+
+    /** Keeps the pace before the present slowdown for as long as that lasts. Returns false if it is kept already. */
+    public boolean hold() {
+        boolean isNew = held == 0;
+        held = fastestHour();
+        return isNew;
     }
 
     /** Returns by how much a step of the last half hour was longer than one of the fastest hour before; 0 without a past. */
     public double slowdown() {
+        double fastest = fastestHour();
+        return fastest == 0 ? 0 : fastest / mean(parts.size() - HALF_HOUR, HALF_HOUR) - 1;
+    }
+
+    private double fastestHour() {
         int past = parts.size() - HALF_HOUR;
-        if (past <= 0) {
-            return 0;
-        }
         int length = Math.min(HOUR, past);
-        double fastest = 0;
-        for (int from = 0; from + length <= past; from++) {
+        double fastest = held;
+        for (int from = 0; length > 0 && from + length <= past; from++) {
             fastest = Math.max(fastest, mean(from, length));
         }
-        return fastest / mean(past, HALF_HOUR) - 1;
+        return fastest;
     }
 
     private double mean(int from, int length) {

@@ -87,8 +87,7 @@ public final class PaceReports {
     /** Returns what the pod's agent adds to a summary now; empty if it has just sent one, or has nothing to say. */
     Optional<PaceReport> of(SimPod pod, SimAgent agent) {
         Optional<PaceMeter.Counters> counters = meter.of(pod);
-        Sender sender = senders.compute(
-                pod.index(), (_, known) -> known != null && known.agent == agent ? known : new Sender(agent));
+        Sender sender = senderOf(pod, agent);
         long steps = countsSteps ? (long) meter.steps.total - sender.stepsBefore : 0;
         if (world.now() - sender.sentAt < SUMMARY_SECONDS || (counters.isEmpty() && steps == 0)) {
             return Optional.empty();
@@ -107,6 +106,15 @@ public final class PaceReports {
             }
         });
         return Optional.of(report.build());
+    }
+
+    private Sender senderOf(SimPod pod, SimAgent agent) {
+        if (senders.get(pod.index()) instanceof Sender known && known.agent == agent) {
+            return known;
+        }
+        Sender sender = new Sender(agent);
+        senders.put(pod.index(), sender);
+        return sender;
     }
 
     private RankWork rank(Sender sender, PaceMeter.Counters run, int rank) {

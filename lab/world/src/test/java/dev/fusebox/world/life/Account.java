@@ -23,6 +23,9 @@ final class Account {
 
     int looks;
 
+    /** The alerts for a slowdown whose earlier alert has ended although the job stayed slower. */
+    int repeatedAlerts;
+
     /** How often Fusebox has interrupted the running job, and has taken a pod off a node that was only slow. */
     int interruptions;
 

@@ -79,10 +79,11 @@ record InnocentMonth(int seed, String words, Account account, String timeline) {
 
     @Override
     public String toString() {
-        return "%s: %d alerts, %d interruptions, %d degraded links left%s"
+        return "%s: %d alerts (%d repeated), %d interruptions, %d degraded links left%s"
                 .formatted(
                         words,
                         account.alerts,
+                        account.repeatedAlerts,
                         account.interruptions,
                         account.slowNodesLeft,
                         failures().isEmpty() ? "" : "; FAILS " + failures());

@@ -1,6 +1,7 @@
 package dev.fusebox.world.life;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.fusebox.world.cluster.PaceHistory;
 import dev.fusebox.world.cluster.SimNode;
 import dev.fusebox.world.cluster.SimPod;
 import dev.fusebox.world.cluster.World;
@@ -14,9 +15,6 @@ import java.util.Set;
  * checker or person has hit it has been interrupted by Fusebox, whatever its status says.
  */
 final class SlownessReferee {
-    /** An alert is due at 5 %. The operator's blocks and the referee's half hour do not begin together. */
-    private static final double LEAST_SLOWDOWN = 0.04;
-
     /** A drain ends the commands within this time. */
     private static final int CAUSE_SECONDS = 60;
 
@@ -99,8 +97,10 @@ final class SlownessReferee {
         String truth = String.format(Locale.ROOT, "the job is %.1f %% slower than its past", 100 * slowdown);
         world.log("ALERT " + job.pace() + "; " + truth);
         account.alerts++;
-        if (slowdown < LEAST_SLOWDOWN) {
+        if (slowdown < PaceHistory.LEAST_SLOWDOWN) {
             broken(Rule.ALERT, truth);
+        } else if (!job.history().hold()) {
+            account.repeatedAlerts++;
         }
     }
 

@@ -140,8 +140,8 @@ final class Side implements AutoCloseable {
         }
         if (plot.hasSlowNode()) {
             PaceMeter meter = new PaceMeter(world, program, Habits.even(plot.pods()), plot.seed());
-            new PaceReports(world, ours.job, meter, plot.seed()).countsSteps =
-                    plot.code().reportsSteps();
+            PaceReports reports = new PaceReports(world, ours.job, meter, plot.seed());
+            reports.countsSteps = plot.code().reportsSteps();
             if (ours.job.statesRanksUnder.orElseThrow().equals("unattended")) {
                 ours.stateUnsavedWork(program.checkpointSteps);
             }
