@@ -25,59 +25,75 @@ public final class EventComposer {
             case HealthEvent.Suspected s ->
                 new GroupEvent(
                         true,
-                        "MemberSuspected",
+                        EventReason.MEMBER_SUSPECTED,
                         "An observer cannot reach member " + s.name() + ". It has not been declared failed.");
-            case HealthEvent.Failed f -> new GroupEvent(true, "MemberUnreachable", verdict(f.opened()));
+            case HealthEvent.Failed f -> new GroupEvent(true, EventReason.MEMBER_UNREACHABLE, verdict(f.opened()));
             case HealthEvent.Recovered r ->
-                new GroupEvent(false, "MemberRecovered", "Member " + r.closed().name() + " is back in the group.");
-            case HealthEvent.Waits w -> new GroupEvent(false, "WaitsForMembers", "Still waiting for " + w.what() + ".");
+                new GroupEvent(
+                        false,
+                        EventReason.MEMBER_RECOVERED,
+                        "Member " + r.closed().name() + " is back in the group.");
+            case HealthEvent.Waits w ->
+                new GroupEvent(false, EventReason.WAITS_FOR_MEMBERS, "Still waiting for " + w.what() + ".");
             case HealthEvent.Ended e ->
                 new GroupEvent(
-                        true, "MemberFailed", "Pod " + e.name() + " has failed" + because(e.how()) + " Check its log.");
-            case HealthEvent.SteppedAside s -> new GroupEvent(true, "SteppedAside", s.what());
-            case HealthEvent.Left l -> new GroupEvent(false, "MemberLeft", "Member " + l.name() + " left as planned.");
+                        true,
+                        EventReason.MEMBER_FAILED,
+                        "Pod " + e.name() + " has failed" + because(e.how()) + " Check its log.");
+            case HealthEvent.SteppedAside s -> new GroupEvent(true, EventReason.STEPPED_ASIDE, s.what());
+            case HealthEvent.Left l ->
+                new GroupEvent(false, EventReason.MEMBER_LEFT, "Member " + l.name() + " left as planned.");
             case HealthEvent.ActionPlanned p ->
                 new GroupEvent(
-                        false, "ActionPlanned", what(p.action()) + " is planned" + because(p.why()), pod(p.action()));
+                        false,
+                        EventReason.ACTION_PLANNED,
+                        what(p.action()) + " is planned" + because(p.why()),
+                        pod(p.action()));
             case HealthEvent.ActionTaken t ->
                 new GroupEvent(
                         false,
-                        "ActionTaken",
+                        EventReason.ACTION_TAKEN,
                         what(t.action()) + " has ended (" + t.result() + ")" + because(t.detail()),
                         pod(t.action()));
             case HealthEvent.ActionSkipped k ->
                 new GroupEvent(
                         false,
-                        "ActionSkipped",
+                        EventReason.ACTION_SKIPPED,
                         what(k.action()) + " is blocked (" + k.reason() + ")" + because(k.detail()));
             case HealthEvent.DryRun d ->
-                new GroupEvent(false, "DryRunAction", what(d.action()) + " would be carried out in mode Enforce.");
+                new GroupEvent(
+                        false, EventReason.DRY_RUN_ACTION, what(d.action()) + " would be carried out in mode Enforce.");
             case HealthEvent.LeftServices left ->
                 new GroupEvent(
                         true,
-                        "PodLeftServices",
+                        EventReason.POD_LEFT_SERVICES,
                         "Pod " + left.mark().object() + " is marked unready, so its Services send it no new connections"
                                 + because(left.why()) + " It returns when it has recovered.",
                         pod(left.mark()));
             case HealthEvent.BackInServices back ->
                 new GroupEvent(
                         false,
-                        "PodBackInServices",
+                        EventReason.POD_BACK_IN_SERVICES,
                         "Pod " + back.mark().object() + " is back in its Services after " + back.seconds() + " s.",
                         pod(back.mark()));
             case HealthEvent.NodeCordoned n ->
-                node(true, "NodeCordoned", n.node(), n.nodeUid(), " is closed to new pods" + because(n.why()));
+                node(
+                        true,
+                        EventReason.NODE_CORDONED,
+                        n.node(),
+                        n.nodeUid(),
+                        " is closed to new pods" + because(n.why()));
             case HealthEvent.NodeUncordoned n ->
                 node(
                         false,
-                        "NodeUncordoned",
+                        EventReason.NODE_UNCORDONED,
                         n.node(),
                         n.nodeUid(),
                         " is no longer held by Fusebox" + because(n.why()));
             case HealthEvent.ReporterQuarantined q ->
                 new GroupEvent(
                         true,
-                        "ReporterQuarantined",
+                        EventReason.REPORTER_QUARANTINED,
                         "The operator has disconnected pod " + q.name() + because(q.why()));
         };
     }
@@ -126,23 +142,25 @@ public final class EventComposer {
         after.incidents.stream()
                 .limit(1)
                 .filter(newest -> old.incidents.stream().noneMatch(i -> i.id.equals(newest.id)))
-                .forEach(newest -> events.add(new GroupEvent(true, "FuseBurnt", IncidentComposer.burnt(newest.cause))));
+                .forEach(newest ->
+                        events.add(new GroupEvent(true, EventReason.FUSE_BURNT, IncidentComposer.burnt(newest.cause))));
         after.incidents.stream()
                 .limit(1)
                 .filter(newest -> old.incidents.stream()
                         .anyMatch(i -> i.id.equals(newest.id) && !Objects.equals(i.cause, newest.cause)))
                 .forEach(newest -> events.add(new GroupEvent(
                         true,
-                        "CauseRevised",
+                        EventReason.CAUSE_REVISED,
                         "Later reports change the cause of the burn in epoch " + newest.epoch + ": " + newest.cause
                                 + ".")));
         if (newLife && after.fuse == FuseState.Intact && after.epoch > 1) {
             String healthy =
                     after.members.healthy + (after.members.healthy == 1 ? " healthy member" : " healthy members");
-            events.add(new GroupEvent(false, "GroupReformed", "The group is intact again, with " + healthy + "."));
+            events.add(new GroupEvent(
+                    false, EventReason.GROUP_REFORMED, "The group is intact again, with " + healthy + "."));
         }
         began(old, after, ConditionReason.LINKS_HEALTHY, c -> c.getStatus().equals("False"))
-                .ifPresent(c -> events.add(new GroupEvent(true, "LinkDegraded", c.getMessage())));
+                .ifPresent(c -> events.add(new GroupEvent(true, EventReason.LINK_DEGRADED, c.getMessage())));
         began(
                         old,
                         after,
@@ -158,9 +176,9 @@ public final class EventComposer {
                         && !known.equals(Optional.of(text.reason())))
                 .ifPresent(text -> events.add(new GroupEvent(true, text.reason(), text.message())));
         began(old, after, ConditionReason.STORM_ACTIVE, c -> c.getStatus().equals("True"))
-                .ifPresent(c -> events.add(new GroupEvent(true, "StormStarted", c.getMessage())));
+                .ifPresent(c -> events.add(new GroupEvent(true, EventReason.STORM_STARTED, c.getMessage())));
         began(old, after, ConditionReason.REMEDIATION_ALLOWED, EventComposer::spent)
-                .ifPresent(c -> events.add(new GroupEvent(true, "BudgetExhausted", c.getMessage())));
+                .ifPresent(c -> events.add(new GroupEvent(true, EventReason.BUDGET_EXHAUSTED, c.getMessage())));
         ignoredOptions(after)
                 .filter(text -> !ignoredOptions(old).equals(Optional.of(text)))
                 .ifPresent(text -> events.add(new GroupEvent(true, ProblemReason.OPTION_IGNORED, text)));
