@@ -70,12 +70,14 @@ final class LabelledWorkload {
         String object = object(group.owner, group.replicas, policy, counts, volumes);
         return group.owner == SimOwner.REPLICA_SET
                 ? RunRules.NONE
-                : Objects.requireNonNull(planner("unattended", Map.of(), first.json(""), object, group.replicas, counts.ofIndex())
-                        .rules(0, Optional.empty())
-                        .get(first.uid()));
+                : Objects.requireNonNull(
+                        planner("unattended", Map.of(), first.json(""), object, group.replicas, counts.ofIndex())
+                                .rules(0, Optional.empty())
+                                .get(first.uid()));
     }
 
-    private static WorkloadPlanner planner(String profile, Map<String, Profile> own, String podJson, String objectJson, int size, int ofIndex) {
+    private static WorkloadPlanner planner(
+            String profile, Map<String, Profile> own, String podJson, String objectJson, int size, int ofIndex) {
         Pod pod = ApiServer.convert(parse(podJson), Pod.class);
         pod.getMetadata().getLabels().put(WorkloadPod.GROUP, profile);
         pod.getMetadata().getAnnotations().put("leaderworkerset.sigs.k8s.io/size", String.valueOf(size));

@@ -106,7 +106,8 @@ public final class PaceMeter {
     private Counters counters(Program.Activity activity) {
         if (run.filter(known -> known.start == activity.start()).isEmpty()) {
             double factor = 1 + habits.startSpread() * random.nextDouble(-1, 1);
-            run = Optional.of(new Counters(activity.start(), at, habits.outside().size(), factor));
+            run = Optional.of(
+                    new Counters(activity.start(), at, habits.outside().size(), factor));
             untilSave = secondsBetweenSaves();
             saveLeft = 0;
             evaluationLeft = 0;

@@ -219,7 +219,11 @@ public final class Program {
 
         /** Returns whether the ranks load, or step towards a defect, and nothing else happens to them. */
         boolean goesOn() {
-            return (steps < 0 || world.now() < strikesAfter) && hung.isEmpty() && pauseSeconds == 0 && !storageIsDown && canCommunicate(ranks);
+            return (steps < 0 || world.now() < strikesAfter)
+                    && hung.isEmpty()
+                    && pauseSeconds == 0
+                    && !storageIsDown
+                    && canCommunicate(ranks);
         }
 
         boolean isSound() {

@@ -75,7 +75,8 @@ public final class SimNode {
 
     private void register() {
         world.api.store(
-                path, "{'metadata':{'name':'%s','uid':'%s-%d'},'spec':{},'status':{'capacity':%s}}"
+                path,
+                "{'metadata':{'name':'%s','uid':'%s-%d'},'spec':{},'status':{'capacity':%s}}"
                         .formatted(name, name, (long) world.now(), GPUS));
         ready = false;
         heldByPerson = false;

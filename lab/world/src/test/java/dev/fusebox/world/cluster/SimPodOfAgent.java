@@ -90,8 +90,10 @@ record SimPodOfAgent(World world, SimPod pod) implements AgentPod {
 
     @Override
     public Optional<PaceReport> pace() {
-        return pod.group.job.flatMap(job -> job.pace).flatMap(pace -> pod.agent()
-                .flatMap(agent -> pace.of(pod, agent)));
+        return pod.group
+                .job
+                .flatMap(job -> job.pace)
+                .flatMap(pace -> pod.agent().flatMap(agent -> pace.of(pod, agent)));
     }
 
     @Override

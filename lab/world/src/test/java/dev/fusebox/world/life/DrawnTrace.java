@@ -62,8 +62,7 @@ final class DrawnTrace {
         for (double at = gapSeconds * random.nextExponential(); at < settings.seconds(); ) {
             int server = random.nextInt(settings.allServers());
             Kind kind = kind(random);
-            Optional<Slowness> slowness =
-                    kind == Kind.SLOW_NODE ? Optional.of(Slowness.draw(sizes)) : Optional.empty();
+            Optional<Slowness> slowness = kind == Kind.SLOW_NODE ? Optional.of(Slowness.draw(sizes)) : Optional.empty();
             List<Fault> series = new ArrayList<>();
             for (double start = at; start < settings.seconds(); ) {
                 int end = (int) (start + repairSeconds(random));
