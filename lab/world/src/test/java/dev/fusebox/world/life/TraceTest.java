@@ -3,12 +3,15 @@ package dev.fusebox.world.life;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.tuple;
+import static org.assertj.core.api.Assertions.within;
 
+import dev.fusebox.world.cluster.Slowness;
 import dev.fusebox.world.life.Fault.Kind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -78,7 +81,8 @@ class TraceTest {
             days             | 'days' is not of the form NAME=VALUE
             day=3            | a life has no setting day
             servers=3 pods=4 | pods must be a number from 2 to 3, but is '4'
-            steps=1          | steps must be yes or no, but is '1'
+            rivals=jobset    | rivals must list fusebox, without or checker, but has 'jobset'
+            steps=1          | steps must be no or yes, but is '1'
             """, quoteCharacter = '"')
     void wrongSettingIsRefused(String words, String message) {
         assertThatIllegalArgumentException()
@@ -99,14 +103,40 @@ class TraceTest {
     }
 
     @Test
+    void drawnSlowNodesCostFromNothingToTwiceAStepAndAQuarterInTheMiddle() {
+        double[] sizes = DrawnTrace.all(Settings.parse("servers=988 days=3490")).stream()
+                .flatMap(fault -> fault.slowness().stream())
+                .mapToDouble(Slowness::size)
+                .sorted()
+                .toArray();
+
+        assertThat(sizes[sizes.length / 10]).isZero();
+        assertThat(sizes[sizes.length / 2]).isBetween(0.2, 0.3);
+        assertThat(sizes[sizes.length - 1]).isBetween(1.9, 2.0);
+    }
+
+    /** A fifth of the time is lost on the slow node. The next checkpoint is 1800 steps away, and a start takes 60 s. */
+    @ParameterizedTest
+    @CsvSource({"1, 80000, 510", "1, 2000, 200", "0, 80000, 15800"})
+    void idealLeavesASlowNodeAfterACheckpointUnlessStayingCostsLess(int spares, int repairedAt, double lost) {
+        Optional<Slowness> slowness = Optional.of(new Slowness(Slowness.Cause.HEAT, 0.25));
+        List<Fault> faults = List.of(new Fault(Kind.SLOW_NODE, 0, 1_000, repairedAt, false, slowness));
+        Ideal ideal = new Ideal(Settings.parse("servers=2 days=1 spares=" + spares), faults);
+
+        assertThat(ideal.account.lostToSlowNodes()).isCloseTo(lost, within(0.01));
+    }
+
+    @Test
     void idealLosesOneStartForAFaultAndWaitsOnlyWithoutASpare() {
         List<Fault> faults = List.of(
                 new Fault(Kind.GPU_HANGS, 0, 1_000, 5_000, false),
                 new Fault(Kind.CRASH, 0, 2_000, 2_000, false),
                 new Fault(Kind.LOST_NODE, 1, 3_000, 9_000, false));
-        Ideal ideal = new Ideal(Settings.parse("servers=2 spares=1 days=1"), faults);
+        Ideal ideal = new Ideal(Settings.parse("servers=2 spares=1 days=1 checkpoint=30"), faults);
 
-        assertThat(ideal.account.losses).extracting(Account.Loss::seconds).containsExactly(75.0, 2_075.0);
-        assertThat(ideal.workedSeconds(0, 2_000, 6_000)).isEqualTo(4_000 - 2_075);
+        assertThat(ideal.account.losses)
+                .extracting(Account.Loss::seconds, Account.Loss::unsavedSeconds)
+                .containsExactly(tuple(60.0, 15.0), tuple(2_060.0, 15.0));
+        assertThat(ideal.workedSeconds(0, 2_000, 6_000)).isEqualTo(4_000 - 2_060);
     }
 }
