@@ -91,8 +91,11 @@ final class PaceHistory {
     }
 
     private Optional<Pace.Slowdown> continued(Pace.Slowdown known, double usual) {
-        double pace = recent.size() < FEWEST_BLOCKS ? known.seconds() : Block.median(last(recent));
-        if (pace < SLOWER * usual) {
+        double pace = recent.size() < RECENT_BLOCKS ? known.seconds() : Block.median(recent);
+        // An evaluation can issue collectives quickly, so the two blocks in which it begins and ends can look fast.
+        boolean isBack = recent.size() >= FEWEST_BLOCKS
+                && (pace < SLOWER * usual || last(recent).stream().allMatch(block -> block.pace() < SLOWER * usual));
+        if (isBack) {
             // The slow blocks must not become the usual pace.
             recent.subList(0, Math.max(0, recent.size() - FEWEST_BLOCKS)).clear();
             return Optional.empty();
@@ -110,7 +113,7 @@ final class PaceHistory {
             if (recent.size() < FEWEST_BLOCKS) {
                 assume(accepted.seconds());
             } else {
-                past.addAll(last(recent));
+                past.addAll(recent);
             }
             recent.clear();
         });

@@ -7,7 +7,7 @@ import dev.fusebox.operator.facts.RemediationPolicy;
 import dev.fusebox.operator.health.input.ClusterFacts;
 import java.util.Map;
 
-/** Tells whether a pod has its node to itself, and whether it could get another. The operator sees only watched pods. */
+/** Tells whether a pod has its node to itself, and whether it could get another. */
 record Room(ClusterFacts cluster, RemediationPolicy policy) {
     /** A pod sees all devices of its node, so those that it reports may be another pod's. */
     boolean hasNodeToItself(PodFact pod) {
@@ -34,11 +34,11 @@ record Room(ClusterFacts cluster, RemediationPolicy policy) {
                         .anyMatch(node -> isFreeFor(pod, node)));
     }
 
-    /** A pod that needs devices is not hindered by one that has none. */
+    /** Every node has pods of the system. So only pods with devices count or, for a job without any, those with an agent. */
     private boolean isFreeFor(PodFact pod, NodeFact node) {
+        boolean needsDevices = !pod.scheduling().devices().isEmpty();
         return cluster.podsOn(node.name()).stream()
                 .filter(other -> other.live() && !other.uid().equals(pod.uid()))
-                .allMatch(other -> other.scheduling().devices().isEmpty()
-                        && !pod.scheduling().devices().isEmpty());
+                .noneMatch(other -> needsDevices ? !other.scheduling().devices().isEmpty() : other.injected());
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -54,7 +55,7 @@ class SlowdownTest {
         assertThat(job.pace().slowdown().orElseThrow().lostSeconds()).isCloseTo(2 * 3_600, within(500.0));
 
         job.exchanges -= 0.25;
-        job.work(16);
+        job.work(21);
         assertThat(job.pace().slowdown()).isEmpty();
         assertThat(job.pace().lostSeconds()).isCloseTo(2 * 3_600, within(120.0));
 
@@ -87,6 +88,23 @@ class SlowdownTest {
         job.work(120);
 
         assertThat(job.hasBeenSlower()).isFalse();
+    }
+
+    @Test
+    void evaluationsWithQuickCollectivesNeitherEndASlowdownNorChangeTheUsualPace() {
+        becomeSlower();
+        Instant since = job.pace().slowdown().orElseThrow().since();
+        for (int evaluation = 0; evaluation < 10; evaluation++) {
+            job.trains = false;
+            Arrays.fill(job.computes, 0.01);
+            job.work(17);
+            job.trains = true;
+            Arrays.fill(job.computes, 0.8);
+            job.work(61);
+        }
+
+        assertThat(job.pace().slowdown().map(Pace.Slowdown::since)).contains(since);
+        assertThat(job.pace().usualSeconds().orElseThrow()).isCloseTo(1, within(0.01));
     }
 
     @Test

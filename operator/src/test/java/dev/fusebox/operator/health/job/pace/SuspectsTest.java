@@ -3,6 +3,7 @@ package dev.fusebox.operator.health.job.pace;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.fusebox.operator.facts.TestingPod;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -128,7 +129,7 @@ class SuspectsTest {
     void linkIsNoLongerTheCauseWhenThePaceReturnsOrIsAccepted() {
         degrade("n2");
         job.exchanges -= 0.5;
-        job.work(20);
+        job.work(25);
         assertThat(gains()).containsExactly(Optional.empty());
 
         job.widths.remove("n2");
@@ -156,7 +157,7 @@ class SuspectsTest {
         job.move(2, "n4", 8);
         job.exchanges -= 0.5;
         int writes = job.written.size();
-        job.work(16);
+        job.work(21);
 
         assertThat(job.departures.left()).isEmpty();
         assertThat(job.pace().slowdown()).isEmpty();
@@ -207,6 +208,15 @@ class SuspectsTest {
     void podWithoutDevicesIsNoNeighbourOfOneThatHasThemAll() {
         job.create("cache", "n2", 0);
         job.create("web", "n4", 0);
+        degrade("n2");
+
+        assertThat(gains()).hasSize(1);
+    }
+
+    @Test
+    void podOfTheSystemIsNoNeighbourOfOneWithoutDevices() {
+        job.move(2, "n2", 0);
+        List.of("n2", "n4").forEach(node -> job.cluster.pod(new TestingPod("proxy-" + node).on(node).injected(false).fact()));
         degrade("n2");
 
         assertThat(gains()).hasSize(1);
