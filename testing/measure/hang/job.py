@@ -80,7 +80,7 @@ def all_reduce(buffers=False):
     optimizer = torch.optim.SGD(model.parameters(), lr=0.001)
     saved = time.monotonic() - 75
     for step in itertools.count(1):
-        compute(STEP_SECONDS + (0.25 if "straggler" in sys.argv and RANK == 2 else 0))
+        compute(STEP_SECONDS)
         data = torch.randn(16, 64)
         optimizer.zero_grad()
         torch.nn.functional.mse_loss(model(data), data.sum(1, keepdim=True)).backward()

@@ -171,10 +171,6 @@ public final class GroupJson {
         if (progress.step().isPresent()) {
             json.writeNumberField("step", progress.step().getAsLong());
         }
-        if (progress.straggler().isPresent()) {
-            json.writeFieldName("straggler");
-            writeMember(json, progress.straggler().get(), names);
-        }
         if (progress.hang().isPresent()) {
             json.writeObjectFieldStart("hang");
             writeHang(json, progress.hang().get(), names);

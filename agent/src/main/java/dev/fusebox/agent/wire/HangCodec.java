@@ -39,7 +39,6 @@ public final class HangCodec {
                 .setState(ProgressReport.State.valueOf(progress.state().name()));
         ClockCodec.encode(progress.clock(), wire);
         progress.step().ifPresent(wire::setStep);
-        progress.straggler().ifPresent(member -> wire.setStraggler(member.value()));
         progress.hang()
                 .ifPresent(hang -> wire.setHangMilliseconds(hang.millis())
                         .addAllHungMembers(
@@ -83,7 +82,6 @@ public final class HangCodec {
                     .setWorkingMilliseconds(activity.vitals().workingMillis())
                     .setLifeSign(ActivityReports.LifeSign.valueOf(
                             activity.vitals().sign().name()))
-                    .setBlockingSamples(activity.blockingSamples())
                     .setOwnPauseMilliseconds(activity.pauses().ownMillis())
                     .setUnnamedPauseMilliseconds(activity.pauses().unnamedMillis());
             activity.step().ifPresent(report::setStep);
@@ -140,14 +138,7 @@ public final class HangCodec {
                         FieldValidator.text("because", wire.getBecause(), Hang.MAX_BECAUSE),
                         decode(wire.getDiagnosis()),
                         RankCodec.decode(wire.getHungProcessesList())));
-        return new Progress(
-                state,
-                step(wire.hasStep(), wire.getStep()),
-                hang,
-                wire.getStraggler().isEmpty()
-                        ? Optional.empty()
-                        : Optional.of(FieldValidator.member(wire.getStraggler())),
-                ClockCodec.reading(wire));
+        return new Progress(state, step(wire.hasStep(), wire.getStep()), hang, ClockCodec.reading(wire));
     }
 
     private static Activity decode(ActivityReports.Report wire) {
@@ -160,7 +151,6 @@ public final class HangCodec {
                 Activity.Role.valueOf(wire.getRole().name()),
                 wire.getUnread(),
                 step(wire.hasStep(), wire.getStep()),
-                FieldValidator.inRange("blocking samples", wire.getBlockingSamples(), 0, Long.SIZE),
                 new PauseHistory(
                         FieldValidator.counter("own pause", wire.getOwnPauseMilliseconds()),
                         FieldValidator.counter("unnamed pause", wire.getUnnamedPauseMilliseconds())),

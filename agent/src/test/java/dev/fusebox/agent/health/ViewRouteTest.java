@@ -63,7 +63,7 @@ class ViewRouteTest {
         Hang hang = new Hang(
                 9_000, List.of(id(hung)), SECRET, DIAGNOSIS, List.of(new Hang.HungProcess(id(hung), 1, 2, SECRET)));
         Progress progress =
-                new Progress(Progress.State.MEMBER_HANGS, OptionalLong.empty(), Optional.of(hang), Optional.empty());
+                new Progress(Progress.State.MEMBER_HANGS, OptionalLong.empty(), Optional.of(hang));
         Activity activity = new Activity(
                 id(0),
                 Activity.Signal.STEADY,
@@ -73,7 +73,6 @@ class ViewRouteTest {
                 Activity.Role.WAITS,
                 false,
                 OptionalLong.of(7),
-                0,
                 PauseHistory.NONE,
                 DIAGNOSIS,
                 0,

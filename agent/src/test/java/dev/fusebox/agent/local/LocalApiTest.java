@@ -484,7 +484,7 @@ class LocalApiTest {
         post("/v1/diagnosis", "{\"errorLines\":\"a\\tb\\nc\"}");
         Hang hang = new Hang(42_040, List.of(SELF), "why", ((Input.HangDiagnosed) nextInput()).diagnosis());
         views.replaceAll(view -> view.with(
-                new Progress(Progress.State.MEMBER_HANGS, OptionalLong.of(7), Optional.of(hang), Optional.empty())));
+                new Progress(Progress.State.MEMBER_HANGS, OptionalLong.of(7), Optional.of(hang))));
 
         assertThat(get("/v1/groups/trainer").body().replace('"', '\''))
                 .contains(

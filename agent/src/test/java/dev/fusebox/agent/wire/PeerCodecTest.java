@@ -118,8 +118,7 @@ class PeerCodecTest {
                                         List.of(B),
                                         "why",
                                         new Diagnosis("x", List.of("a", "b", ""), List.of("c".repeat(3_000))),
-                                        List.of(new Hang.HungProcess(B, 19, 412, "data.py:88")))),
-                                Optional.of(A)),
+                                        List.of(new Hang.HungProcess(B, 19, 412, "data.py:88"))))),
                         new PauseHistory.Pause(List.of(A), 9),
                         List.of("side")),
                 new Message.ProgressStatus(
@@ -130,7 +129,6 @@ class PeerCodecTest {
                                 Progress.State.NO_MEMBER_NAMED,
                                 OptionalLong.empty(),
                                 Optional.of(new Hang(42, List.of(), "All wait.", Diagnosis.NONE)),
-                                Optional.empty(),
                                 new ClockReading(
                                         Optional.of(new ClockReading.Work(9, 0)),
                                         true,
@@ -154,7 +152,6 @@ class PeerCodecTest {
                                 Activity.Role.TIED,
                                 true,
                                 OptionalLong.of(4),
-                                5,
                                 new PauseHistory(6, 7),
                                 new Diagnosis("x", List.of(), List.of()),
                                 8,

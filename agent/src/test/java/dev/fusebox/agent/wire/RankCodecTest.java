@@ -47,7 +47,6 @@ class RankCodecTest {
                         Activity.Role.WAITS,
                         false,
                         OptionalLong.empty(),
-                        0,
                         PauseHistory.NONE,
                         Diagnosis.NONE,
                         0,

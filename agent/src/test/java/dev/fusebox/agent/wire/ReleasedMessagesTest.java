@@ -98,8 +98,7 @@ class ReleasedMessagesTest {
                                         List.of(B),
                                         "why",
                                         new Diagnosis("x", List.of("a", "b", ""), List.of("c".repeat(3_000))),
-                                        List.of(new Hang.HungProcess(B, 19, 412, "data.py:88")))),
-                                Optional.of(A)),
+                                        List.of(new Hang.HungProcess(B, 19, 412, "data.py:88"))))),
                         new PauseHistory.Pause(List.of(A), 9),
                         List.of("side")),
                 new Message.ProgressStatus(
@@ -110,7 +109,6 @@ class ReleasedMessagesTest {
                                 Progress.State.NO_MEMBER_NAMED,
                                 OptionalLong.empty(),
                                 Optional.of(new Hang(42, List.of(), "All wait.", Diagnosis.NONE)),
-                                Optional.empty(),
                                 new ClockReading(
                                         Optional.of(new ClockReading.Work(9, 0)),
                                         true,
@@ -134,7 +132,6 @@ class ReleasedMessagesTest {
                                 Activity.Role.TIED,
                                 true,
                                 OptionalLong.of(4),
-                                5,
                                 new PauseHistory(6, 7),
                                 new Diagnosis("x", List.of(), List.of()),
                                 8,
@@ -185,7 +182,8 @@ class ReleasedMessagesTest {
 
     /**
      * Of a vouch, 0.6.0 reads only the asker. Without that field it takes the vouch for a withdrawal. It also ignores
-     * a helper's claim that the subject's host has accepted a connection.
+     * a helper's claim that the subject's host has accepted a connection. Without a straggler and the samples
+     * behind it, 0.6.0 names none.
      */
     private static PeerMessage withoutUnreadFields(PeerMessage message) {
         if (message.hasHelpResult()) {
@@ -194,10 +192,18 @@ class ReleasedMessagesTest {
                             message.getHelpResult().toBuilder().setUnknownFields(UnknownFieldSet.getDefaultInstance()))
                     .build();
         }
-        if (!message.getEvidence().hasVouch()) {
-            return message;
-        }
         PeerMessage.Builder read = message.toBuilder();
+        if (message.hasProgressStatus()) {
+            read.getProgressStatusBuilder().getProgressBuilder().setUnknownFields(UnknownFieldSet.getDefaultInstance());
+        }
+        if (message.hasActivityReports()) {
+            read.getActivityReportsBuilder()
+                    .getReportsBuilderList()
+                    .forEach(report -> report.setUnknownFields(UnknownFieldSet.getDefaultInstance()));
+        }
+        if (!message.getEvidence().hasVouch()) {
+            return read.build();
+        }
         read.getEvidenceBuilder()
                 .getVouchBuilder()
                 .clear()

@@ -10,7 +10,6 @@ import java.util.OptionalLong;
  * @param idleMillis time since the last progress; 0 if there was progress since the previous sample
  * @param sentAgoMillis time since the application last sent data or reported a new step
  * @param unread whether received data waits for the application
- * @param blockingSamples in how many of the last 64 samples with progress the role was {@link Role#BLOCKS}
  * @param stepBeforeReset the last step before the counter last started again; 0 if it has only risen
  * @param onlyStartTraffic whether all that was seen so far could be the distribution of data at a job's start
  */
@@ -23,7 +22,6 @@ public record Activity(
         Role role,
         boolean unread,
         OptionalLong step,
-        int blockingSamples,
         PauseHistory pauses,
         Diagnosis diagnosis,
         long stepBeforeReset,
@@ -61,7 +59,6 @@ public record Activity(
                 role,
                 unread,
                 step,
-                blockingSamples,
                 pauses,
                 diagnosis,
                 stepBeforeReset,

@@ -19,15 +19,9 @@ public final class HangDetector {
     /** A member that has not reported for this long is unknown. */
     public static final long EXPIRY_MILLIS = 15_000;
 
-    /** A straggler blocks in a third of 64 samples, and three times as often as any other member. */
-    private static final int STRAGGLER_SAMPLES = 21;
-
-    private static final int STRAGGLER_FACTOR = 3;
-
     private final Map<MemberId, TimedActivity> reports = new TreeMap<>();
     private final ProgressClock clock;
     private Judgement judgement = Judgement.of(Progress.State.NO_TRAFFIC);
-    private Optional<MemberId> straggler = Optional.empty();
 
     /** Creates a detector that knows nothing about the job. */
     public HangDetector() {
@@ -74,27 +68,9 @@ public final class HangDetector {
                 roster.members().stream().filter(m -> !hasLeft.test(m.id())).count();
         JobReports job = new JobReports(List.copyOf(reports.values()), roster, expected, nowMillis);
         judgement = clock.advance(job);
-        findStraggler(job.steady());
         OptionalLong lowestStep = reports.values().stream()
                 .flatMapToLong(m -> m.activity().step().stream())
                 .min();
-        return new Progress(judgement.state(), lowestStep, judgement.hang(), straggler, clock.read(job));
-    }
-
-    private void findStraggler(List<TimedActivity> steady) {
-        Optional<MemberId> first = Optional.empty();
-        int most = 0;
-        int second = 0;
-        for (TimedActivity report : steady) {
-            int samples = report.activity().blockingSamples();
-            second = Math.max(second, Math.min(most, samples));
-            if (samples > most) {
-                most = samples;
-                first = Optional.of(report.member());
-            }
-        }
-        // Half the evidence keeps a straggler, so that the status does not flap.
-        int weighted = first.equals(straggler) ? 2 * most : most;
-        straggler = weighted >= Math.max(STRAGGLER_SAMPLES, STRAGGLER_FACTOR * second) ? first : Optional.empty();
+        return new Progress(judgement.state(), lowestStep, judgement.hang(), clock.read(job));
     }
 }

@@ -47,8 +47,6 @@ public final class OwnActivity {
     private long sentAgoMillis;
     private Activity.Role role = Activity.Role.WAITS;
     private boolean unread;
-    /** One bit for each of the last samples with progress: whether this member blocked the others. */
-    private long blocking;
 
     public OwnActivity(MemberId self) {
         this.self = self;
@@ -82,9 +80,6 @@ public final class OwnActivity {
             idleMillis = Math.min(idleMillis, stepAgoMillis);
             sentAgoMillis = Math.min(sentAgoMillis, stepAgoMillis);
         }
-        if (progressed) {
-            blocking = (blocking << 1) | (role == Activity.Role.BLOCKS ? 1 : 0);
-        }
 
         ranksWentOn = ranks.idleMillis() + STEP_WINDOW_MILLIS < idleMillis;
         idleMillis = Math.min(idleMillis, ranks.idleMillis());
@@ -107,7 +102,6 @@ public final class OwnActivity {
                 role,
                 unread,
                 step.isPresent() ? OptionalLong.of(step.get().number()) : OptionalLong.empty(),
-                Long.bitCount(blocking),
                 pauses,
                 diagnosis,
                 step.map(Sample.Step::beforeReset).orElse(0L),

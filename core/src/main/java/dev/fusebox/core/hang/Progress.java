@@ -1,6 +1,5 @@
 package dev.fusebox.core.hang;
 
-import dev.fusebox.core.roster.MemberId;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -10,10 +9,8 @@ import java.util.OptionalLong;
  * @param step the lowest step of the members that report one
  * @param hang present in state {@link State#MEMBER_HANGS}, and without members in {@link State#NO_MEMBER_NAMED} if the
  *     probes show what the job waits in
- * @param straggler the member that the others waited for during much of the last minute of work
  */
-public record Progress(
-        State state, OptionalLong step, Optional<Hang> hang, Optional<MemberId> straggler, ClockReading clock) {
+public record Progress(State state, OptionalLong step, Optional<Hang> hang, ClockReading clock) {
     /** There is nothing to judge by. */
     public static final Progress UNKNOWN = of(State.NO_TRAFFIC);
 
@@ -40,30 +37,29 @@ public record Progress(
     }
 
     /** Creates a progress without times. */
-    public Progress(State state, OptionalLong step, Optional<Hang> hang, Optional<MemberId> straggler) {
-        this(state, step, hang, straggler, ClockReading.NONE);
+    public Progress(State state, OptionalLong step, Optional<Hang> hang) {
+        this(state, step, hang, ClockReading.NONE);
     }
 
     /** Returns the same facts under another state. */
     public Progress in(State other) {
-        return new Progress(other, step, hang, straggler, clock);
+        return new Progress(other, step, hang, clock);
     }
 
     /** Returns a state without details. */
     public static Progress of(State state) {
-        return new Progress(state, OptionalLong.empty(), Optional.empty(), Optional.empty());
+        return new Progress(state, OptionalLong.empty(), Optional.empty());
     }
 
     /** Returns this progress as it stands that much later. */
     public Progress after(long millis) {
-        return new Progress(state, step, hang.map(h -> h.lasting(h.millis() + millis)), straggler, clock.after(millis));
+        return new Progress(state, step, hang.map(h -> h.lasting(h.millis() + millis)), clock.after(millis));
     }
 
     /** Returns whether the two differ in more than the step and the passing of time. */
     public boolean differsFrom(Progress other) {
         return state != other.state
                 || clock.differsFrom(other.clock)
-                || !straggler.equals(other.straggler)
                 || !hang.map(h -> h.lasting(0)).equals(other.hang.map(h -> h.lasting(0)));
     }
 }

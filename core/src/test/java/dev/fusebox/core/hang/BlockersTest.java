@@ -33,7 +33,6 @@ class BlockersTest {
                                 Activity.Role.values()["WBT".indexOf(m.group(1))],
                                 !m.group(2).isEmpty(),
                                 m.group(5) == null ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(m.group(5))),
-                                0,
                                 PauseHistory.NONE,
                                 Diagnosis.NONE,
                                 Long.parseLong(Objects.requireNonNullElse(m.group(6), "0")),

@@ -10,7 +10,6 @@ import dev.fusebox.core.roster.HangSettings;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.Roster;
 import dev.fusebox.core.roster.RosterMember;
-import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
@@ -42,7 +41,6 @@ class HangDetectorTest {
             false);
 
     private final HangDetector detector = new HangDetector();
-    private final int[] blockingSamples = new int[3];
     private Activity.Signal signal = Activity.Signal.STEADY;
     private PauseHistory pauses = PauseHistory.NONE;
     private long leadMillis = 200;
@@ -60,7 +58,6 @@ class HangDetectorTest {
                             i == 0 ? Activity.Role.BLOCKS : Activity.Role.WAITS,
                             false,
                             OptionalLong.empty(),
-                            blockingSamples[i],
                             pauses,
                             new Diagnosis("sleeping", List.of(), List.of()),
                             0,
@@ -114,18 +111,6 @@ class HangDetectorTest {
         assertThat(detector.dueBurn(new MemberId("m0"))).isEmpty();
         at(10_100, 0);
         assertThat(detector.dueBurn(new MemberId("m0"))).isPresent();
-    }
-
-    @Test
-    void stragglerIsNamedWhenItBlocksFarMoreThanOthersAndStaysNamedAfterASmallDrop() {
-        blockingSamples[1] = 20;
-        assertThat(at(0, 0, 1, 2).straggler()).isEmpty();
-        blockingSamples[1] = 21;
-        assertThat(at(0, 1).straggler()).hasValue(new MemberId("m1"));
-        blockingSamples[1] = 15;
-        assertThat(at(0, 1).straggler()).isPresent();
-        Arrays.fill(blockingSamples, 60);
-        assertThat(at(0, 0, 1, 2).straggler()).isEmpty();
     }
 
     @Test

@@ -32,7 +32,7 @@ final class ProgressComposer {
         String advice = advice(state);
         return switch (report.getState()) {
             case PROGRESSING ->
-                name(state, report.getStraggler())
+                name(state, "")
                         .map(name -> ConditionDraft.yes(
                                 type,
                                 ConditionReason.MEMBER_STRAGGLES,
