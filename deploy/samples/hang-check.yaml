@@ -2,6 +2,7 @@
 # small model behind torchrun with the c10d rendezvous. They hang in three ways for a moment, and then for good.
 # That takes about four minutes. The Job prints a table. It fails if a name or the restart is missing, or if a rank
 # has a CUDA context on another rank's GPU.
+# It also lists the PCIe widths and port rates that Fusebox compares between pods. Check them against lspci and ibstat.
 # On GPUs it then captures a CUDA graph with a send, which must run undisturbed.
 # It has run only on CPUs with gloo, and not with the image below. Put your own image there: it needs only PyTorch.
 #   kubectl apply -f deploy/samples/hang-check.yaml
@@ -142,10 +143,22 @@ data:
     RESULTS, LIMIT = pathlib.Path("/results/rows.json"), 120
     direct = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 
+    def ask(what):
+        with direct.open(f"{AGENT}/v1/{what}", timeout=30) as answer:
+            return json.load(answer).get(what)
+
     def named():
-        with direct.open(f"{AGENT}/v1/groups", timeout=30) as answer:
-            hang = json.load(answer)["groups"][0].get("hang", {})
+        hang = ask("groups")[0].get("hang", {})
         return [(each["rank"], each["pid"]) for each in hang.get("processes", [])]
+
+    def print_links():
+        links = ask("links")
+        if not links:
+            why = "they have not been read yet" if links is None else "this pod's sysfs shows none"
+            print(f"Fusebox sees no links: {why}")
+        for link in links or []:
+            value = f"PCIe x{link['lanes']}" if "lanes" in link else f"{link['megabitsPerSecond'] / 1000:g} Gb/s"
+            print(f"Fusebox sees the link {link['name']} of a device {link['model']}: {value}")
 
     def note(*row):
         rows.append(row)
@@ -176,6 +189,9 @@ data:
             print(line, end="")
             continue
         how, rank, pid, is_here = json.loads(line[5:])
+        if how == "sleeps":
+            # The ranks have trained for long enough, and the hangs take minutes.
+            print_links()
         print(f"rank {rank} (process {pid}) {how}")
         if how == "hangs for good":
             note(f"rank {rank} {how}", "", "", "waits")

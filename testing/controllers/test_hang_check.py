@@ -18,4 +18,7 @@ def test_hang_check_prints_three_right_names_and_a_restart_in_each_pod_and_compl
         report(f"{row.pod}: {row.text}")
     assert [row.text.split()[-1] for row in rows] == ["right"] * 8
     assert sum(line.text.endswith(" skipped") for line in job.logs.lines()) == 2, "CPUs have no CUDA contexts"
+    about_links = job.logs.lines("Fusebox sees ")
+    assert len({line.pod for line in about_links}) == 2
+    assert not [line.text for line in about_links if "not been read" in line.text]
     assert "SuccessCriteriaMet" in [condition["type"] for condition in conditions]

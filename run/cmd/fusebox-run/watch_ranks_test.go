@@ -6,6 +6,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"syscall"
@@ -144,6 +145,17 @@ dist.init_process_group(); pool.map(grade, ["samples"])`)
 	})
 	writeBelow(t, j.Dir, "stuck", "")
 	j.fake.AwaitRankReport(t, "the pod is lifeless", func(report agent.RankReport) bool { return report.LifelessMilliseconds > 1000 })
+}
+
+func TestCountersOfARankReachTheAgent(t *testing.T) {
+	j := startWatched(t, "def backward(): time.sleep(1000)\ndist.init_process_group(); backward()", "COLLECTIVES=7",
+		`DUMP={"pg_status": {"0": {"last_enqueued_collective": "7", "last_completed_collective": "7"}}}`)
+	j.fake.AwaitRankReport(t, "the rank has counted", func(report agent.RankReport) bool {
+		return slices.ContainsFunc(report.Processes, func(rank agent.Rank) bool {
+			work := rank.Work
+			return work.Collectives == 7 && min(work.StillMilliseconds, work.Samples, work.Outside, work.InBackward) > 0
+		})
+	})
 }
 
 func TestErrorInTheProbeGivesOneLineAndTheProgramGoesOn(t *testing.T) {

@@ -21,6 +21,20 @@ type Rank struct {
 	// Operation and Usual go from the probe to the agent unchanged.
 	Operation json.RawMessage `json:"operation,omitempty"`
 	Usual     json.RawMessage `json:"usual,omitempty"`
+	// Work is zero until the rank's first collective.
+	Work Work `json:"work,omitzero"`
+}
+
+// Work is what a rank has done since it joined its job.
+type Work struct {
+	Collectives int64 `json:"collectives"`
+	// StillMilliseconds is the time since Collectives has risen.
+	StillMilliseconds int64 `json:"stillMilliseconds"`
+	// Samples could tell whether the rank is in a collective. In those that count as Outside, it was not.
+	Samples int64 `json:"samples"`
+	Outside int64 `json:"outside"`
+	// InBackward is the number of samples that found the rank in a backward pass.
+	InBackward int64 `json:"inBackward"`
 }
 
 // ProcessGroup says for how long a rank has not moved in one of PyTorch's process groups.

@@ -146,6 +146,9 @@ func aged(rank agent.Rank, milliseconds int64) agent.Rank {
 	if rank.MainStillMilliseconds > 0 {
 		rank.MainStillMilliseconds += milliseconds
 	}
+	if rank.Work.Collectives > 0 {
+		rank.Work.StillMilliseconds += milliseconds
+	}
 	return rank
 }
 
@@ -155,7 +158,9 @@ func silenced(last agent.Rank, stopped bool) agent.Rank {
 		// Some releases of PyTorch hold the GIL while they connect to the store.
 		return last
 	}
-	rank := agent.Rank{Rank: last.Rank, WorldSize: last.WorldSize, PID: last.PID, State: "silent", Groups: last.Groups}
+	rank := agent.Rank{
+		Rank: last.Rank, WorldSize: last.WorldSize, PID: last.PID, State: "silent", Groups: last.Groups, Work: last.Work,
+	}
 	if rank.TimeoutMilliseconds = last.TimeoutMilliseconds; stopped {
 		rank.State = "stopped"
 	}

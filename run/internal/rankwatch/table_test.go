@@ -15,7 +15,8 @@ import (
 
 func rank(state, location string, stillMilliseconds int64) []agent.Rank {
 	groups := []agent.ProcessGroup{{Name: "0", StillMilliseconds: stillMilliseconds}}
-	return []agent.Rank{{Rank: 3, WorldSize: 4, PID: 9, State: state, Location: location, Groups: groups}}
+	work := agent.Work{Collectives: 7, StillMilliseconds: stillMilliseconds, Samples: 5, Outside: 3, InBackward: 2}
+	return []agent.Rank{{Rank: 3, WorldSize: 4, PID: 9, State: state, Location: location, Groups: groups, Work: work}}
 }
 
 func TestProcessWithoutNewReportsAgesAndThenIsSilentStoppedOrForgotten(t *testing.T) {

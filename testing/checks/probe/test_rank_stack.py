@@ -41,3 +41,25 @@ def test_reading_the_stack_leaves_the_collector_as_the_program_has_set_it(switch
     switch()
     MainThread(threading.get_ident()).place()
     assert gc.isenabled() == (switch is gc.enable)
+
+
+@pytest.mark.parametrize(
+    "file, function, found",
+    [
+        ("/torch/autograd/graph.py", "_engine_run_backward", (True, False)),
+        ("/job/model.py", "backward", (True, False)),
+        ("/torch/autograd/function.py", "save_for_backward", (False, False)),
+        ("/torch/distributed/distributed_c10d.py", "recv", (False, True)),
+    ],
+)
+def test_innermost_call_tells_a_backward_pass_and_an_operation(file, function, found):
+    lock, watched = threading.Lock(), MainThread(None)
+    program = compile(f"def {function}():\n    lock.acquire()\n{function}()", file, "exec")
+    thread = threading.Thread(target=exec, args=[program, {"lock": lock}], daemon=True)
+    with lock:
+        thread.start()
+        watched.identity, deadline = thread.ident, time.monotonic() + 60
+        while [code.co_name for code, _, _ in watched.calls()[:1]] != [function]:
+            assert time.monotonic() < deadline
+        assert watched.innermost_call() == found
+    thread.join()

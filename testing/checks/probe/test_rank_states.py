@@ -50,6 +50,7 @@ class Process:
 
     identity = MAIN
     instruction = 1
+    is_in_backward = False
 
     def __init__(self, native, backend="gloo", recorder="gloo"):
         self.groups = {"0": Group(), "1": Group()}
@@ -84,6 +85,9 @@ class Process:
 
     def move(self):
         self.instruction += 1
+
+    def innermost_call(self):
+        return self.is_in_backward, bool(self.at.waits_in)
 
     def place(self):
         return self.at
@@ -285,3 +289,65 @@ def test_rank_that_polls_its_open_operation_waits(process):
     process.call("all_reduce", retired=False)
     process.at = Place(waits_in="wait")
     assert process.after(20, process.move)["state"] == "waiting"
+
+
+def status(enqueued, completed):
+    return {"last_enqueued_collective": str(enqueued), "last_completed_collective": str(completed)}
+
+
+def test_work_is_the_collectives_of_all_groups_and_the_time_since_the_last(process):
+    assert process.after(1)["work"] is None
+    for group in "0", "1", "1":
+        process.call("all_reduce", group)
+    work = process.after(2)["work"]
+    assert (work["collectives"], work["stillMilliseconds"]) == (3, 1500)
+    del process.recorder._c10d._world.pg_names[process.groups["1"]]
+    process.call("barrier")
+    assert process.after(1)["work"]["collectives"] == 4, "the collectives of a destroyed group stay counted"
+
+
+def test_side_group_is_left_out_of_the_work_without_a_pause_that_reveals_it(process):
+    def step():
+        process.move()
+        process.call("all_reduce")
+        process.call("all_reduce", "1", thread_id=OTHER_THREAD)
+        process.statuses = {"0": status(process.now, process.now), "1": status(2, 1)}
+
+    before, after = (process.after(10, step)["work"] for _ in range(2))
+    assert [after[name] - before[name] for name in ("collectives", "samples", "outside")] == [20, 20, 20]
+    assert process.readings == 1
+
+
+@pytest.mark.parametrize(
+    ("statuses", "waits_in", "samples", "outside"),
+    [
+        ({"0": status(5, 5), "1": status(-1, -1)}, "", 1, 1),
+        ({"0": status(5, 5), "1": status(3, 2)}, "", 1, 0),
+        ({"0": status(5, 900)}, "", 1, 0),
+        ({"0": status(5, 5)}, "recv", 1, 0),
+        ({"0": {"later": "form"}}, "", 0, 0),
+        ({}, "", 0, 0),
+    ],
+)
+def test_sample_counts_as_outside_only_if_no_operation_is_open(process, statuses, waits_in, samples, outside):
+    process.call("all_reduce")
+    process.statuses, process.at = statuses, Place(waits_in=waits_in)
+    work = process.after(0.5)["work"]
+    assert (work["samples"], work["outside"]) == (samples, outside)
+
+
+def test_statuses_that_a_large_job_has_not_read_again_count_for_no_sample(process):
+    process.call("all_reduce")
+    process.statuses = {"0": status(1, 1)}
+    process.after(0.5)
+    process.recorder.status_seconds, process.is_in_backward = 0.01, True
+    work = process.after(5, lambda: process.call("all_reduce"))["work"]
+    assert work == {"collectives": 11, "stillMilliseconds": 0, "samples": 1, "outside": 1, "inBackward": 10}
+
+
+def test_rank_whose_graphs_hide_its_operations_counts_no_sample(native):
+    process = Process(native, "nccl", "legacy")
+    process.captures.begin()
+    process.call("all_reduce")
+    process.statuses = {"0": status(1, 1)}
+    assert process.after(2)["work"]["samples"] == 0

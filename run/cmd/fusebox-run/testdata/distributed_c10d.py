@@ -11,7 +11,7 @@ _world = SimpleNamespace(default_pg=None, pg_names={}, pg_backend_config={})
 
 class Group:
     def _get_sequence_number_for_group(self):
-        return 0
+        return int(os.getenv("COLLECTIVES", "0"))
 
 
 def _update_default_pg(group):

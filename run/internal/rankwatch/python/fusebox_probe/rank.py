@@ -1,13 +1,14 @@
 """Turns samples into this rank's report, as the agent's POST /v1/ranks describes it.
 
 Each sample reads only counters. The recorder's entries are read once in an unusual pause. A *side group* is one that
-only another thread uses, as for heartbeats. Its traffic does not end a pause of the main thread's groups.
+only another thread uses, as for heartbeats. Its traffic is no work, and ends no pause of the other groups.
 """
 
 from __future__ import annotations
 
 from . import history
 from .pauses import SHORTEST_SECONDS, Pauses
+from .work import Work, has_open_operation
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
@@ -22,6 +23,8 @@ _READING_SHARE = 0.004
 _CHEAP_SECONDS = 0.001
 # A thread in a loop can be found at one instruction for this long.
 _SETTLING_SECONDS = 5
+# A group that has moved in this many samples is past its trial by the main thread.
+_MOVES_IN_USE = 10
 
 
 class _Reading:
@@ -53,11 +56,15 @@ class Rank:
         self._position_since = self._earlier_position_since = 0.0
         self._reading = _Reading(float("-inf"), [], {}, set())
         self._longest_timeout = 0
+        self._work = Work()
+        self._unclassified_moves: dict[str, int] = {}
 
     def sample(self, now: float) -> dict[str, object]:
+        counts, statuses = self._counts, self._statuses
         self._note_movement(now)
-        if self._may_have_new_side_group(now):
+        if self._may_have_new_side_group(now) or self._has_new_group_in_use(now):
             self._read(now)
+        self._count_work(now, counts, are_statuses_new=self._statuses is not statuses)
         main_moved_at = (at for group, at in self._moved_at.items() if group not in self._side_groups)
         self._main_pauses.note_movement(max(main_moved_at, default=now))
         self._all_pauses.note_movement(max(self._moved_at.values(), default=now))
@@ -75,6 +82,7 @@ class Rank:
                 for name in groups[:_MAX_GROUPS]
             ],
             "mainStillMilliseconds": int(1000 * main_still),
+            "work": self._work.report(now),
             **state,
             **({"note": self._recorder.note} if self._recorder.note else {}),
         }
@@ -101,6 +109,29 @@ class Rank:
         return now - max(self._position_since, min(self._moved_at.values(), default=now)) >= SHORTEST_SECONDS and any(
             at == now and self._counts[group] and group not in self._classified for group, at in self._moved_at.items()
         )
+
+    def _has_new_group_in_use(self, now: float) -> bool:
+        """A side group that only a later pause revealed would drop out of the count, and the job would seem slower."""
+        for group, at in self._moved_at.items():
+            if at == now and group != self._recorder.default_group and group not in self._classified:
+                self._unclassified_moves[group] = moves = self._unclassified_moves.get(group, 0) + 1
+                if moves == _MOVES_IN_USE:
+                    return True
+        return False
+
+    def _count_work(self, now: float, earlier_counts: dict[str, int], are_statuses_new: bool) -> None:
+        issued, side = 0, self._side_groups
+        for group, count in self._counts.items():
+            if group not in side and (rise := count - earlier_counts.get(group, 0)) > 0:
+                issued += rise
+        is_in_backward, is_in_operation = self._main_thread.innermost_call()
+        is_in_collective = None
+        if are_statuses_new and self._recorder.is_complete:
+            statuses = self._statuses
+            if side:
+                statuses = {key: each for key, each in statuses.items() if self._group_of_source.get(key) not in side}
+            is_in_collective = is_in_operation or has_open_operation(statuses.values())
+        self._work.add(now, issued, is_in_collective, is_in_backward)
 
     def _read(self, now: float) -> None:
         entries = [entry for entry in self._recorder.entries() if entry.group in self._counts]

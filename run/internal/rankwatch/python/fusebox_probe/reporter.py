@@ -19,6 +19,8 @@ if TYPE_CHECKING:
 _PERIOD_SECONDS = 0.35
 # A sample costs more in a large job. The period then grows, but stays well below fusebox-run's limit for silence.
 _LONGEST_PERIOD_SECONDS = 0.8
+# Each period differs by up to this much, because a fixed one could meet every step of a job in the same phase.
+_JITTER_SECONDS = 0.1
 _SHARE_OF_CORE = 0.0025
 _STOP_SECONDS = 5
 _SHUT_RD = 0
@@ -80,6 +82,7 @@ class Reporter:
 
     def _report(self) -> None:
         import _socket
+        import random
         import signal
 
         # A signal that this thread took would not interrupt the program's system calls.
@@ -90,7 +93,9 @@ class Reporter:
         with self._sampling:
             maker = self._make_sampler
             sample, period = maker(), _PERIOD_SECONDS
-        while self._answer_questions(period):
+        # The module's own generator belongs to the program, which may have seeded it.
+        draw = random.Random().random
+        while self._answer_questions(period + _JITTER_SECONDS * (2 * draw() - 1)):
             before = time.thread_time()
             with self._sampling:
                 if maker is not self._make_sampler:

@@ -18,6 +18,8 @@ _STANDARD_LIBRARY = os.path.dirname(getattr(os, "__file__", "<frozen>/os")) + "/
 # No recorder covers the store, and some leave out sends and receives.
 _WAITING_FILES = ("/torch/distributed/distributed_c10d.py", "/torch/distributed/elastic/utils/store.py")
 _LOCAL_WAITS = tuple(_STANDARD_LIBRARY + name for name in ("threading", "queue", "selectors", "multiprocessing/"))
+# The call of autograd's engine. On a CPU, the thread also runs the backward methods of the program's own functions.
+_BACKWARD_NAMES = ("_engine_run_backward", "backward")
 _MAX_FRAMES = 200
 _WITH_OWN_TIMEOUT = ("barrier", "monitored_barrier", "init_process_group")
 
@@ -51,6 +53,14 @@ class MainThread:
         """Returns a value that changes when the thread is at another instruction."""
         frame = self._frame()
         return frame and (id(frame.f_code), frame.f_lasti)
+
+    def innermost_call(self) -> tuple[bool, bool]:
+        """Returns whether the thread is in a backward pass, and whether it is in a blocking call between ranks."""
+        frame = self._frame()
+        if frame is None:
+            return False, False
+        code = frame.f_code
+        return code.co_name in _BACKWARD_NAMES, code.co_filename.endswith(_WAITING_FILES)
 
     def place(self) -> Place:
         if (calls := self.calls()) != self._last_calls:

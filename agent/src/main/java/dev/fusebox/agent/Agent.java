@@ -25,6 +25,8 @@ import dev.fusebox.agent.notice.GroupStatusFiles;
 import dev.fusebox.agent.notice.TransitionLog;
 import dev.fusebox.agent.operator.OperatorChannels;
 import dev.fusebox.agent.operator.OperatorLink;
+import dev.fusebox.agent.pace.LinkSensor;
+import dev.fusebox.agent.pace.SysfsLinks;
 import dev.fusebox.agent.peer.MemberAddresses;
 import dev.fusebox.agent.peer.PeerTransport;
 import dev.fusebox.agent.readiness.ReadinessFile;
@@ -311,6 +313,13 @@ final class Agent {
     private void begin(AgentOptions options, EffectHandlers handlers, Optional<OperatorLink> operator) {
         loop.start(handlers);
         pod.start(handlers.peers(), operator);
+        new LinkSensor(
+                        pod.application().pace(),
+                        () -> SysfsLinks.read(Path.of("/sys")),
+                        Thread.ofPlatform().name("fusebox-links").daemon()::start,
+                        eventLoop,
+                        System::nanoTime)
+                .start(pod.scheduler());
         eventLoop.scheduleAtFixedRate(local::beat, BEAT_SECONDS, BEAT_SECONDS, TimeUnit.SECONDS);
         if (options.source() instanceof AgentOptions.FromFile from) {
             applyRosterFile(from.roster());

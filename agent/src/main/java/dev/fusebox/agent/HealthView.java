@@ -2,6 +2,7 @@ package dev.fusebox.agent;
 
 import dev.fusebox.agent.application.ApplicationHealth;
 import dev.fusebox.agent.check.ApplicationChecks;
+import dev.fusebox.agent.count.Histogram;
 import dev.fusebox.agent.health.HealthApi;
 import dev.fusebox.agent.identity.TlsCredentials;
 import dev.fusebox.agent.loop.ProtocolLoop;
@@ -59,6 +60,11 @@ record HealthView(
     @Override
     public long checksMissed() {
         return checks.missed();
+    }
+
+    @Override
+    public Histogram checkDurations() {
+        return checks.durations();
     }
 
     @Override

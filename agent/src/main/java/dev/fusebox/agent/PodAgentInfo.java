@@ -20,6 +20,7 @@ import dev.fusebox.core.roster.Session;
 import dev.fusebox.proto.v1.AgentHello;
 import dev.fusebox.proto.v1.ApplicationState;
 import dev.fusebox.proto.v1.IdleSummary;
+import dev.fusebox.proto.v1.PaceReport;
 import dev.fusebox.proto.v1.SupervisorReports;
 import java.net.InetAddress;
 import java.util.List;
@@ -124,6 +125,11 @@ public final class PodAgentInfo implements AgentInfo {
     @Override
     public EpochSteps steps() {
         return lifecycle.application().epochSteps();
+    }
+
+    @Override
+    public Optional<PaceReport> takePace() {
+        return lifecycle.application().pace().takeReport(lifecycle.nowNanos());
     }
 
     @Override

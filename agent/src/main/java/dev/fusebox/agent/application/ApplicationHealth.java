@@ -2,6 +2,7 @@ package dev.fusebox.agent.application;
 
 import dev.fusebox.agent.loop.DelayScheduler;
 import dev.fusebox.agent.loop.NoticeListener;
+import dev.fusebox.agent.pace.PodPace;
 import dev.fusebox.core.hang.ProcessSteps;
 import dev.fusebox.core.hang.RankSample;
 import dev.fusebox.core.hang.Sample;
@@ -28,6 +29,7 @@ public final class ApplicationHealth implements NoticeListener {
     private final PendingExit exit;
     private final ProcessSteps steps = new ProcessSteps();
     private final BusyMarks marks = new BusyMarks();
+    private final PodPace pace = new PodPace();
 
     private final EpochSteps epochSteps = new EpochSteps();
     private Optional<Leave> latestLeave = Optional.empty();
@@ -133,6 +135,12 @@ public final class ApplicationHealth implements NoticeListener {
         progressed();
         steps.record(process, number, environment.nowNanos());
         epochSteps.record(number, environment.nowNanos());
+        steps.current().ifPresent(step -> pace.onStep(step.number(), environment.nowNanos()));
+    }
+
+    /** Returns the counts of the application's work. */
+    public PodPace pace() {
+        return pace;
     }
 
     /** Returns the first and last steps of the epochs. */
@@ -148,6 +156,7 @@ public final class ApplicationHealth implements NoticeListener {
     /** Stores the report about the ranks that the function makes for the current time. */
     public void ranksReported(LongFunction<RankSample> report) {
         ranks = report.apply(environment.nowNanos());
+        pace.onRanks(ranks);
     }
 
     /** Returns the latest report about the ranks, however old. Marks count in it as signs of life. */
@@ -338,6 +347,7 @@ public final class ApplicationHealth implements NoticeListener {
         if (left || restarted) {
             steps.clear();
             epochSteps.restarted();
+            pace.restarted();
 
             // Misses during a leave are no failure, and progress needs an epoch first.
             environment.resetChecks(!left);

@@ -1,5 +1,6 @@
 package dev.fusebox.agent.check;
 
+import dev.fusebox.agent.count.Histogram;
 import dev.fusebox.agent.pod.ApplicationCheck;
 import dev.fusebox.agent.pod.PodRules;
 import dev.fusebox.core.time.Nanos;
@@ -28,6 +29,8 @@ public final class ApplicationChecks {
     private final InstantSource wall;
     private final PassFile file;
     private final TreeMap<String, RunningCheck> running = new TreeMap<>();
+    private final Histogram durations =
+            new Histogram(List.of(0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1.0, 2.5, 5.0));
     private long succeeded;
     private long missed;
     private boolean failureReported;
@@ -39,6 +42,9 @@ public final class ApplicationChecks {
     public interface Environment {
         /** Runs the action once after the delay. */
         void after(long nanos, Runnable action);
+
+        /** Returns the monotonic time. */
+        long nowNanos();
 
         void failed(String reason);
 
@@ -135,6 +141,11 @@ public final class ApplicationChecks {
         return missed;
     }
 
+    /** Returns how long the counted attempts took. One that timed out took its timeout. */
+    public Histogram durations() {
+        return durations;
+    }
+
     private void startAnew(String group, ApplicationCheck check) {
         earlierPass = Optional.empty();
         file.write(earlierPass);
@@ -196,8 +207,12 @@ public final class ApplicationChecks {
                 onResult(now > progressBefore);
                 progressBefore = now;
             } else {
+                long begunNanos = environment.nowNanos();
                 attempt.start(check.kind(), check.timeoutMilliseconds(), result -> {
                     latest = Optional.of(result);
+                    if (result == CheckAttempt.Result.PASSED || failures.armed()) {
+                        durations.add(environment.nowNanos() - begunNanos);
+                    }
                     onResult(result == CheckAttempt.Result.PASSED);
                 });
             }

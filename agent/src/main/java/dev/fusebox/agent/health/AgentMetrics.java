@@ -86,6 +86,11 @@ public final class AgentMetrics {
             text.sample(checks, label("outcome", "well"), agent.checksSucceeded());
             text.sample(checks, label("outcome", "miss"), agent.checksMissed());
         }
+        String durations = "fusebox_application_check_duration_seconds";
+        text.head(durations, "histogram", "Time that application checks took, counted from the first success.");
+        if (agent.checkDurations().count() > 0) {
+            text.samples(durations, agent.checkDurations());
+        }
         groups(text, agent.views());
         latency.writeTo(text);
         return text.toString();

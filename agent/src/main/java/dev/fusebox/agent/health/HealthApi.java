@@ -1,5 +1,6 @@
 package dev.fusebox.agent.health;
 
+import dev.fusebox.agent.count.Histogram;
 import dev.fusebox.agent.http.HttpResponder;
 import dev.fusebox.agent.http.Request;
 import dev.fusebox.agent.http.RequestHandler;
@@ -34,6 +35,9 @@ public final class HealthApi implements RequestHandler {
 
         /** Returns the number of failed application checks since the first success. */
         long checksMissed();
+
+        /** Returns how long those checks took that ask the application. */
+        Histogram checkDurations();
 
         /** Returns the remaining validity of this agent's certificate; empty without a certificate. */
         Optional<Duration> certificateLeft();

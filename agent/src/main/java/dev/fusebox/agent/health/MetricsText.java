@@ -1,5 +1,7 @@
 package dev.fusebox.agent.health;
 
+import dev.fusebox.agent.count.Histogram;
+
 /** Builds a page in the text format of Prometheus (version 0.0.4). */
 final class MetricsText {
     private final StringBuilder page = new StringBuilder(4_096);
@@ -29,6 +31,16 @@ final class MetricsText {
         if (value != 0) {
             sample(name, labels, value);
         }
+    }
+
+    /** Appends the samples of a histogram. */
+    void samples(String name, Histogram histogram) {
+        for (int i = 0; i < histogram.boundsSeconds().size(); i++) {
+            sample(name + "_bucket", label("le", histogram.boundsSeconds().get(i).toString()), histogram.bucket(i));
+        }
+        sample(name + "_bucket", label("le", "+Inf"), histogram.count());
+        sample(name + "_sum", "", histogram.sumSeconds());
+        sample(name + "_count", "", histogram.count());
     }
 
     /** Appends a metric with one sample. */

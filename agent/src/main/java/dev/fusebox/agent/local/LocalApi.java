@@ -156,6 +156,8 @@ public final class LocalApi implements RequestHandler, NoticeListener {
             post(request, responder, () -> progress.report(request));
         } else if (request.hasPath("v1", "ranks")) {
             allow("POST", request, responder, () -> progress.reportRanks(request, responder));
+        } else if (request.hasPath("v1", "links")) {
+            allow("GET", request, responder, () -> responder.json(200, LinksJson.of(application.pace())));
         } else if (request.hasPath("v1", "busy")) {
             allow("POST", request, responder, () -> progress.markBusy(request, responder));
         } else if (request.hasPath("v1", "diagnosis")) {

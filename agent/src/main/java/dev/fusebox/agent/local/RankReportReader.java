@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -98,7 +99,21 @@ final class RankReportReader {
                 text(fields, "location", RankProcess.MAX_LOCATION),
                 operation(fields, "operation"),
                 operation(fields, "usual"));
-        return new RankSample.Entry(process, groups, number(fields, "mainStillMilliseconds", MAX_NUMBER));
+        return new RankSample.Entry(
+                process,
+                groups,
+                number(fields, "mainStillMilliseconds", MAX_NUMBER),
+                Optional.ofNullable(fields.get("work")).map(work -> work(object(work, "work"))));
+    }
+
+    private static RankSample.Work work(Map<?, ?> fields) {
+        long samples = number(fields, "samples", MAX_NUMBER);
+        return new RankSample.Work(
+                number(fields, "collectives", MAX_NUMBER),
+                number(fields, "stillMilliseconds", MAX_NUMBER),
+                samples,
+                number(fields, "outside", samples),
+                number(fields, "inBackward", MAX_NUMBER));
     }
 
     private static RankProcess.Operation operation(Map<?, ?> process, String key) {

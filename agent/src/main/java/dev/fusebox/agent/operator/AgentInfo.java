@@ -11,6 +11,7 @@ import dev.fusebox.core.roster.Roster;
 import dev.fusebox.proto.v1.AgentHello;
 import dev.fusebox.proto.v1.ApplicationState;
 import dev.fusebox.proto.v1.IdleSummary;
+import dev.fusebox.proto.v1.PaceReport;
 import dev.fusebox.proto.v1.SupervisorReports;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +48,11 @@ public interface AgentInfo {
     /** Returns the application's first and last steps. */
     default EpochSteps steps() {
         return new EpochSteps();
+    }
+
+    /** See {@link dev.fusebox.agent.pace.PodPace#takeReport}. */
+    default Optional<PaceReport> takePace() {
+        return Optional.empty();
     }
 
     /** Returns this member's last answers as a witness. */

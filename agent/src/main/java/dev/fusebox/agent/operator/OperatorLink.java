@@ -114,7 +114,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
         begun = true;
         attach(operator);
         scheduler.every(TimeUnit.SECONDS.toNanos(RETRY_SECONDS), this::retryRefusedGroups);
-        scheduler.every(TimeUnit.SECONDS.toNanos(IDLE_SECONDS), this::idle);
+        scheduler.every(TimeUnit.SECONDS.toNanos(IDLE_SECONDS), this::idleWithPace);
         scheduler.every(TimeUnit.MILLISECONDS.toNanos(APPLICATION_MILLISECONDS), this::reportChanges);
         scheduler.every(TimeUnit.SECONDS.toNanos(1), this::repeatEndingCommand);
     }
@@ -430,9 +430,13 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
     }
 
     private void idle() {
-        put(
-                new ReportQueue.Topic.Idle(),
-                AgentMessage.newBuilder().setIdle(summary()).build());
+        put(summary());
+    }
+
+    private void idleWithPace() {
+        IdleSummary.Builder summary = summary();
+        agent.takePace().ifPresent(summary::setPace);
+        put(summary);
     }
 
     private IdleSummary.Builder summary() {
@@ -443,6 +447,12 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
                 .addAllLastAnswers(lastAnswers.report(agent.lastAnswers(), clock.getAsLong()))
                 .addAllRefusedGroups(rosters.refused())
                 .setSupervisors(reportedSupervisors);
+    }
+
+    private void put(IdleSummary.Builder summary) {
+        put(
+                new ReportQueue.Topic.Idle(),
+                AgentMessage.newBuilder().setIdle(summary).build());
     }
 
     private void put(GroupEpoch in, MemberReport report) {

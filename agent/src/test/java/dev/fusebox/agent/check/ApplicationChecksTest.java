@@ -50,6 +50,11 @@ class ApplicationChecksTest implements ApplicationChecks.Environment {
     }
 
     @Override
+    public long nowNanos() {
+        return nowNanos;
+    }
+
+    @Override
     public void failed(String reason) {
         reported.add(reason);
     }
@@ -98,6 +103,18 @@ class ApplicationChecksTest implements ApplicationChecks.Environment {
             progress++;
             run(500);
         }
+    }
+
+    @Test
+    void durationsOfChecksAreCountedFromTheFirstSuccessAndIncludeMisses() {
+        want(1, TCP);
+        for (boolean well : List.of(false, true, false)) {
+            run(1_000 + (well ? 20 : 500));
+            underWay.removeFirst().accept(well);
+        }
+
+        assertThat(checks.durations().count()).isEqualTo(2);
+        assertThat(checks.durations().sumSeconds()).isEqualTo(0.52);
     }
 
     @Test

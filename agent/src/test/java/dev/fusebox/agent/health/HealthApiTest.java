@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fusebox.agent.application.EpochSteps;
 import dev.fusebox.agent.count.AgentCounters;
 import dev.fusebox.agent.count.DropReason;
+import dev.fusebox.agent.count.Histogram;
 import dev.fusebox.agent.http.HttpResponder;
 import dev.fusebox.agent.http.Request;
 import dev.fusebox.agent.http.StreamingBody;
@@ -95,7 +96,24 @@ class HealthApiTest {
                         "fusebox_detection_latency_seconds_bucket{le=\"0.5\"} 0");
     }
 
+    @Test
+    void durationsOfChecksAreExportedOnceThereIsOne() {
+        String name = "fusebox_application_check_duration_seconds";
+        assertThat(series()).noneMatch(line -> line.startsWith(name));
+
+        agent.checkDurations.add(250_000_000);
+        agent.checkDurations.add(2_000_000_000);
+        assertThat(series())
+                .containsSequence(
+                        name + "_bucket{le=\"0.1\"} 0",
+                        name + "_bucket{le=\"1.0\"} 1",
+                        name + "_bucket{le=\"+Inf\"} 2",
+                        name + "_sum 2.25",
+                        name + "_count 2");
+    }
+
     private static final class TestingAgent implements HealthApi.Agent {
+        private final Histogram checkDurations = new Histogram(List.of(0.1, 1.0));
         private boolean acceptsPrestop = true;
         private int terminations;
         private List<GroupView> views = List.of();
@@ -133,6 +151,11 @@ class HealthApiTest {
         @Override
         public long checksMissed() {
             return 0;
+        }
+
+        @Override
+        public Histogram checkDurations() {
+            return checkDurations;
         }
 
         @Override

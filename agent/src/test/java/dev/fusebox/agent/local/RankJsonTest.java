@@ -55,6 +55,8 @@ class RankJsonTest {
                 "{'processes':[{'rank':-1}]}",
                 "{'processes':[{'worldSize':20000}]}",
                 "{'processes':[{'operation':1}]}",
+                "{'processes':[{'work':1}]}",
+                "{'processes':[{'work':{'samples':1,'outside':2}}]}",
                 "{'a':[[[[[[[[[[]]]]]]]]]]}"
             })
     void badReportIsRefusedWithItsReason(String body) {
@@ -75,6 +77,16 @@ class RankJsonTest {
         RankSample sample = RankReportReader.read(body.replace("LIFELESS", "\"lifelessMilliseconds\""), 0);
 
         assertThat(sample.lifelessMillis().orElse(-1)).isEqualTo(millis);
+    }
+
+    @Test
+    void countersOfARankAreRead() {
+        RankSample sample = RankReportReader.read("""
+                {"processes": [{"work":
+                  {"collectives": 812, "stillMilliseconds": 40, "samples": 9, "outside": 7, "inBackward": 3}}]}
+                """, 5);
+
+        assertThat(sample.entries().getFirst().work()).contains(new RankSample.Work(812, 40, 9, 7, 3));
     }
 
     @Test

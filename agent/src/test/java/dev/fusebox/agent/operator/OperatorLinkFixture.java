@@ -15,6 +15,7 @@ import dev.fusebox.proto.v1.AgentHello;
 import dev.fusebox.proto.v1.AgentMessage;
 import dev.fusebox.proto.v1.ApplicationState;
 import dev.fusebox.proto.v1.IdleSummary;
+import dev.fusebox.proto.v1.PaceReport;
 import io.grpc.InsecureChannelCredentials;
 import java.util.List;
 import java.util.Optional;
@@ -91,6 +92,11 @@ abstract class OperatorLinkFixture {
         public IdleSummary idle() {
             return IdleSummary.getDefaultInstance();
         }
+
+        @Override
+        public Optional<PaceReport> takePace() {
+            return Optional.of(PaceReport.getDefaultInstance());
+        }
     }
 
     /** Records the commands that it receives. */
@@ -125,8 +131,12 @@ abstract class OperatorLinkFixture {
     }
 
     OperatorLink attach(String address) throws Exception {
+        return attach(address, DelayScheduler.on(loop.eventLoop()));
+    }
+
+    OperatorLink attach(String address, DelayScheduler scheduler) throws Exception {
         OperatorLink link = new OperatorLink(
-                DelayScheduler.on(loop.eventLoop()),
+                scheduler,
                 address,
                 new OperatorChannels(loop.eventLoop(), InsecureChannelCredentials::create)::open,
                 new TestAttachment(),

@@ -2,6 +2,7 @@ package dev.fusebox.agent.operator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.agent.application.TestingEnvironment;
 import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.fuse.FuseState;
 import dev.fusebox.core.member.GroupView;
@@ -31,6 +32,18 @@ class OperatorLinkReportsTest extends OperatorLinkFixture {
         assertThat(hello.getGroupsList())
                 .extracting(r -> r.getGroupEpoch().getEpoch() + " " + r.getFuse())
                 .containsExactly("2 INTACT", "1 BURNT");
+    }
+
+    @Test
+    void paceTravelsOnlyInTheSummaryOfEveryTenSeconds() throws Exception {
+        TestingEnvironment time = new TestingEnvironment(input -> {});
+        attach(operator.address(), time.scheduler());
+        operator.next();
+
+        loop.run(() -> time.run(9_999));
+        assertThat(nextOf(AgentMessage.BodyCase.IDLE).getIdle().hasPace()).isFalse();
+        loop.run(() -> time.run(1));
+        assertThat(nextOf(AgentMessage.BodyCase.IDLE).getIdle().hasPace()).isTrue();
     }
 
     /** The first leader may have been unable to save this to the API server. */

@@ -67,6 +67,14 @@ public final class ProcessSteps {
             return Optional.empty();
         }
         reported = false;
+        return current();
+    }
+
+    /** Returns the member's step, if it has a process that has reported one. */
+    public Optional<Sample.Step> current() {
+        if (counters.isEmpty()) {
+            return Optional.empty();
+        }
         // A script may start a new process for each report.
         Sample.Step lowest = counters.values().stream()
                 .filter(Counter::hasChanged)

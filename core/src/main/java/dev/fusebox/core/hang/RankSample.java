@@ -2,6 +2,7 @@ package dev.fusebox.core.hang;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 
@@ -76,8 +77,25 @@ public record RankSample(
      *
      * @param stillMillisByGroup the time since each of its process groups moved
      * @param mainStillMillis for how long its main thread has stood at one instruction
+     * @param work absent until its first collective
      */
-    public record Entry(RankProcess process, Map<String, Long> stillMillisByGroup, long mainStillMillis) {}
+    public record Entry(
+            RankProcess process, Map<String, Long> stillMillisByGroup, long mainStillMillis, Optional<Work> work) {
+        /** Creates an entry without counters. */
+        public Entry(RankProcess process, Map<String, Long> stillMillisByGroup, long mainStillMillis) {
+            this(process, stillMillisByGroup, mainStillMillis, Optional.empty());
+        }
+    }
+
+    /**
+     * What a process has done since it joined its job.
+     *
+     * @param stillMillis the time since the number of collectives has risen
+     * @param samples the probe's samples that could tell whether the process is in a collective
+     * @param outside those of them in which it was not
+     * @param inBackward the samples that found it in a backward pass
+     */
+    public record Work(long collectives, long stillMillis, long samples, long outside, long inBackward) {}
 
     /**
      * What holds for all processes of the command.
