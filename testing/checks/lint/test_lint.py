@@ -26,6 +26,7 @@ TYPED_SOURCES = {
     "framework measurement": ["testing/measure/frameworks/run", "testing/measure/frameworks/warm"],
     "warm measurement": ["testing/measure/warm/run", "testing/measure/warm/torchrun_job.py"],
     "rank measurement": ["testing/measure/ranks/run"],
+    "pace measurement": ["testing/measure/pace/run"],
     "start measurement": ["testing/measure/start/run", "testing/controllers/python_image.py"],
     "training measurement": ["testing/measure/training/measured_job.py", "testing/measure/training/comparison.py"],
     "comparison": ["testing/measure/rivals/run"],
@@ -41,7 +42,7 @@ TYPED_SOURCES = {
 }
 MODULE_PATH = "testing/cluster:testing/measure/cost:testing/measure/frameworks:client/python/src"
 MODULE_PATH += ":testing/measure/ranks:testing/measure/rivals:testing/measure/jobset:testing/checks:testing/checks/page"
-MODULE_PATH += ":testing/measure/start:testing/measure/services:testing/checks/dashboard"
+MODULE_PATH += ":testing/measure/start:testing/measure/services:testing/checks/dashboard:testing/measure/pace"
 
 
 def run(*command, cwd=ROOT, **variables):

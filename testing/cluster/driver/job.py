@@ -70,6 +70,11 @@ class Job(AbstractContextManager[Any]):
     def fault(self, kind: str, pod: str, *options: str) -> Fault:
         return self.cluster.fault(kind, f"pod/{self.namespace}/{pod}", *options)
 
+    def limit_rate(self, pod: str, kilobits: int) -> None:
+        """Limits what a pod that runs Python can send in a second."""
+        shape = f"qdisc replace dev eth0 root tbf rate {kilobits}kbit burst 4kb limit 1mb"
+        self.cluster.output("nsenter", f"--target={self.pids(pod)[0]}", "--net", "tc", *shape.split())
+
     def evict(self, pod: str, dry_run: bool = False) -> None:
         """Raises RefusedError if a disruption budget forbids it."""
         eviction = {"apiVersion": "policy/v1", "kind": "Eviction", "metadata": {"name": pod}}

@@ -35,7 +35,7 @@ def measure(setup: Setup, program: str, options: argparse.Namespace) -> list[Pai
             job.launch("None", JOB_STEPS=str(options.steps), JOB_DEVICE_SECONDS=str(options.device_seconds))
         for number in range(options.pairs):
             ending = _ENDINGS[number % len(_ENDINGS)]
-            runs = {job: _run(job, ending) for job in ((plain, probed) if number % 2 else (probed, plain))}
+            runs = {job: run(job, ending) for job in ((plain, probed) if number % 2 else (probed, plain))}
             pair = Pair(program, runs[plain], runs[probed])
             if pair.plain.probe_percent or not pair.probed.probe_percent:
                 raise RuntimeError(f"the probe must run in exactly one job of the pair; see {probed.folder}")
@@ -49,7 +49,7 @@ def measure(setup: Setup, program: str, options: argparse.Namespace) -> list[Pai
     return pairs
 
 
-def _run(job: WatchedJob, ending: str) -> Run:
+def run(job: WatchedJob, ending: str) -> Run:
     job.start_ranks(JOB_ENDING=ending)
     ranks, ends = job.from_all_ranks("finished"), job.from_all_ranks("ended")
     job.kill_ranks()

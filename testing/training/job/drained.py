@@ -8,7 +8,9 @@ from types import FrameType
 import torch
 from events import Log
 
-STEP_SECONDS = 0.1
+STEP_SECONDS = float(os.environ.get("JOB_STEP_SECONDS", "0.1"))
+# What the ranks exchange in each step, for a case in which the network matters.
+GRADIENT_BYTES = int(os.environ.get("JOB_GRADIENT_BYTES", "0"))
 # Longer than the job's --grace.
 SAVE_SECONDS = 3
 
@@ -39,6 +41,8 @@ def end_step(log: Log, step: int) -> bool:
     """Returns whether the test lets the job finish."""
     log.write("step", step)
     time.sleep(STEP_SECONDS)
+    if GRADIENT_BYTES:
+        torch.distributed.all_reduce(torch.zeros(GRADIENT_BYTES // 4))
     finishes = at_any_rank(os.path.exists(log.folder / "finish"))
     if finishes:
         log.write("finished", step)
