@@ -61,5 +61,6 @@ def test_innermost_call_tells_a_backward_pass_and_an_operation(file, function, f
         watched.identity, deadline = thread.ident, time.monotonic() + 60
         while [code.co_name for code, _, _ in watched.calls()[:1]] != [function]:
             assert time.monotonic() < deadline
+        watched.position()
         assert watched.innermost_call() == found
     thread.join()

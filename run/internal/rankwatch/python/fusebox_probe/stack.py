@@ -48,18 +48,18 @@ class MainThread:
         self._names_on_line = functools.lru_cache(64)(_names_on_line)
         self._last_calls: list[Call] = []
         self._last_place = Place()
+        self._innermost_code: CodeType | None = None
 
     def position(self) -> object:
         """Returns a value that changes when the thread is at another instruction."""
         frame = self._frame()
+        self._innermost_code = frame.f_code if frame else None
         return frame and (id(frame.f_code), frame.f_lasti)
 
     def innermost_call(self) -> tuple[bool, bool]:
-        """Returns whether the thread is in a backward pass, and whether it is in a blocking call between ranks."""
-        frame = self._frame()
-        if frame is None:
+        """Returns whether the last `position` was in a backward pass, and whether in a blocking call between ranks."""
+        if (code := self._innermost_code) is None:
             return False, False
-        code = frame.f_code
         return code.co_name in _BACKWARD_NAMES, code.co_filename.endswith(_WAITING_FILES)
 
     def place(self) -> Place:
