@@ -36,7 +36,10 @@ final class MetricsText {
     /** Appends the samples of a histogram. */
     void samples(String name, Histogram histogram) {
         for (int i = 0; i < histogram.boundsSeconds().size(); i++) {
-            sample(name + "_bucket", label("le", histogram.boundsSeconds().get(i).toString()), histogram.bucket(i));
+            sample(
+                    name + "_bucket",
+                    label("le", histogram.boundsSeconds().get(i).toString()),
+                    histogram.bucket(i));
         }
         sample(name + "_bucket", label("le", "+Inf"), histogram.count());
         sample(name + "_sum", "", histogram.sumSeconds());

@@ -104,6 +104,9 @@ public final class PodPace {
     }
 
     private static WorkCount count(long total, long atMillis) {
-        return WorkCount.newBuilder().setTotal(total).setAtMilliseconds(atMillis).build();
+        return WorkCount.newBuilder()
+                .setTotal(total)
+                .setAtMilliseconds(atMillis)
+                .build();
     }
 }

@@ -62,8 +62,7 @@ class ViewRouteTest {
     void hangGivesRolesAndNamesButNoneOfItsText(int hung, long idle, String role, String waitsFor) {
         Hang hang = new Hang(
                 9_000, List.of(id(hung)), SECRET, DIAGNOSIS, List.of(new Hang.HungProcess(id(hung), 1, 2, SECRET)));
-        Progress progress =
-                new Progress(Progress.State.MEMBER_HANGS, OptionalLong.empty(), Optional.of(hang));
+        Progress progress = new Progress(Progress.State.MEMBER_HANGS, OptionalLong.empty(), Optional.of(hang));
         Activity activity = new Activity(
                 id(0),
                 Activity.Signal.STEADY,

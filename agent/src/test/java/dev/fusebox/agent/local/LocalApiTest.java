@@ -483,8 +483,8 @@ class LocalApiTest {
     void localApiShowsAHangWithItsDiagnosis() throws Exception {
         post("/v1/diagnosis", "{\"errorLines\":\"a\\tb\\nc\"}");
         Hang hang = new Hang(42_040, List.of(SELF), "why", ((Input.HangDiagnosed) nextInput()).diagnosis());
-        views.replaceAll(view -> view.with(
-                new Progress(Progress.State.MEMBER_HANGS, OptionalLong.of(7), Optional.of(hang))));
+        views.replaceAll(
+                view -> view.with(new Progress(Progress.State.MEMBER_HANGS, OptionalLong.of(7), Optional.of(hang))));
 
         assertThat(get("/v1/groups/trainer").body().replace('"', '\''))
                 .contains(

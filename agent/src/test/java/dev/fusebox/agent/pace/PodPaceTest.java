@@ -46,7 +46,10 @@ class PodPaceTest {
     }
 
     private static WorkCount count(long total, long atMillis) {
-        return WorkCount.newBuilder().setTotal(total).setAtMilliseconds(atMillis).build();
+        return WorkCount.newBuilder()
+                .setTotal(total)
+                .setAtMilliseconds(atMillis)
+                .build();
     }
 
     @Test
@@ -124,7 +127,8 @@ class PodPaceTest {
                 .setName("n".repeat(64))
                 .setValue(800_000)
                 .build();
-        pace.onLinks(Links.newBuilder().addAllLinks(Collections.nCopies(64, link)).build(), 0);
+        pace.onLinks(
+                Links.newBuilder().addAllLinks(Collections.nCopies(64, link)).build(), 0);
 
         PaceReport report = report();
         assertThat(report.hasLinks()).isTrue();
