@@ -201,13 +201,13 @@ class Cluster:
     def pace_compressed(self, block_seconds: int) -> Iterator[None]:
         """The operator measures a job's pace in blocks of that length instead of five minutes."""
         operator = [SYSTEM, "deployment/fusebox-operator"]
-        self.kubectl("set", "env", *operator, f"JAVA_TOOL_OPTIONS=-Dfusebox.pace.blockSeconds={block_seconds}")
+        self.kubectl("set", "env", *operator, f"FUSEBOX_JAVA_OPTIONS=-Dfusebox.pace.blockSeconds={block_seconds}")
         try:
             self.kubectl("rollout", "status", *operator, TIMEOUT)
             self._installed_at = time.monotonic()
             yield
         finally:
-            self.kubectl("set", "env", *operator, "JAVA_TOOL_OPTIONS-")
+            self.kubectl("set", "env", *operator, "FUSEBOX_JAVA_OPTIONS-")
 
     def operator_metrics(self) -> dict[str, float]:
         """Those of the leader, which alone has the series of groups."""
