@@ -25,5 +25,5 @@ def test_periods_vary_around_their_mean_and_leave_the_programs_random_numbers_al
             while connection.recv(4096):
                 pass
     assert len(periods) == 1000
-    assert 0.25 <= min(periods) < 0.3 < statistics.median(periods) < 0.4 < max(periods) <= 0.9
+    assert 0.28 <= min(periods) < 0.33 < statistics.median(periods) < 0.43 < max(periods) <= 0.9
     assert random.getstate() == state
