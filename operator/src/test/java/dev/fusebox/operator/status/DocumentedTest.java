@@ -19,40 +19,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** docs/reference/status.md says what every condition, reason and event means, and names none that does not exist. */
+/** tools/generate writes the tables of docs/reference/status.md from the sources' text. It has missed no constant. */
 class DocumentedTest {
-    /** kubernetes.md section 1. */
-    private static final List<String> EVENTS = List.of(
-            "MemberSuspected",
-            "MemberUnreachable",
-            "MemberRecovered",
-            "MemberFailed",
-            "MemberLeft",
-            "SteppedAside",
-            "OptionIgnored",
-            "WaitsForMembers",
-            "LinkDegraded",
-            "FuseBurnt",
-            "CauseRevised",
-            "GroupReformed",
-            "ActionPlanned",
-            "ActionTaken",
-            "ActionSkipped",
-            "DryRunAction",
-            "NodeCordoned",
-            "NodeUncordoned",
-            "PodLeftServices",
-            "PodBackInServices",
-            "BudgetExhausted",
-            "StormStarted",
-            "PauseRemoved",
-            "InvalidSpec",
-            "UnknownValue",
-            "MemberHangs",
-            "JobSlower",
-            "MemberStraggles",
-            "ReporterQuarantined");
-
     private static String section(String title) throws IOException {
         String page = Files.readString(Path.of("../docs/reference/status.md"));
         int from = page.indexOf("## " + title + "\n");
@@ -64,14 +32,19 @@ class DocumentedTest {
         return Arrays.stream(section.split("[^A-Za-z]+")).collect(Collectors.toSet());
     }
 
-    @Test
-    void statusReferenceListsEveryConditionReason() throws IOException, IllegalAccessException {
-        List<String> reasons = new ArrayList<>();
-        for (Field constant : ConditionReason.class.getDeclaredFields()) {
+    private static List<String> constants(Class<?> holder) throws IllegalAccessException {
+        List<String> values = new ArrayList<>();
+        for (Field constant : holder.getDeclaredFields()) {
             if (constant.getType() == String.class) {
-                reasons.add((String) constant.get(null));
+                values.add((String) constant.get(null));
             }
         }
+        return values;
+    }
+
+    @Test
+    void statusReferenceListsEveryConditionReason() throws IOException, IllegalAccessException {
+        List<String> reasons = constants(ConditionReason.class);
         Arrays.stream(RemediationView.Stall.Kind.values())
                 .map(ConditionReason::of)
                 .forEach(reasons::add);
@@ -81,11 +54,7 @@ class DocumentedTest {
 
     @Test
     void statusReferenceListsEveryProblemAndOutcome() throws IOException, IllegalAccessException {
-        for (Field constant : ProblemReason.class.getDeclaredFields()) {
-            if (constant.getType() == String.class) {
-                assertThat(words(section("Problems"))).contains((String) constant.get(null));
-            }
-        }
+        assertThat(words(section("Problems"))).containsAll(constants(ProblemReason.class));
         assertThat(words(section("Protection")))
                 .containsAll(Arrays.stream(Protection.Outcome.values())
                         .map(outcome -> Reason.camelCase(outcome.name()))
@@ -93,13 +62,21 @@ class DocumentedTest {
     }
 
     @Test
-    void statusReferenceListsExactlyTheKnownEventReasons() throws IOException {
+    void statusReferenceListsExactlyTheKnownEventReasons() throws IOException, IllegalAccessException {
         List<String> rows = section("Events")
                 .lines()
-                .filter(line -> line.matches("\\| [A-Z][A-Za-z]+ \\| (Warning|Normal) .*"))
-                .map(line -> line.substring(2, line.indexOf(' ', 2)))
+                .filter(line -> line.matches("\\| `[A-Z][A-Za-z]+` \\| (Warning|Normal) .*"))
+                .map(line -> line.substring(3, line.indexOf('`', 3)))
                 .toList();
-        assertThat(rows).containsExactlyInAnyOrderElementsOf(EVENTS);
+        assertThat(rows)
+                .containsExactlyInAnyOrderElementsOf(constants(EventReason.class))
+                .contains(
+                        ConditionReason.MEMBER_HANGS,
+                        ConditionReason.JOB_SLOWER,
+                        ConditionReason.MEMBER_STRAGGLES,
+                        ConditionReason.INVALID_SPEC,
+                        ConditionReason.UNKNOWN_VALUE,
+                        ProblemReason.OPTION_IGNORED);
     }
 
     @Test
@@ -125,7 +102,8 @@ class DocumentedTest {
         String table = section("Events");
         assertThat(all).allSatisfy(healthEvent -> {
             GroupEvent event = EventComposer.of(healthEvent);
-            assertThat(table).contains("| " + event.reason() + " | " + (event.warning() ? "Warning" : "Normal") + " |");
+            assertThat(table)
+                    .contains("| `" + event.reason() + "` | " + (event.warning() ? "Warning" : "Normal") + " |");
         });
     }
 }

@@ -3,10 +3,12 @@ package dev.fusebox.world.cluster;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.fusebox.operator.facts.NodeFact;
+import dev.fusebox.operator.kubernetes.ApiServerModel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -15,6 +17,9 @@ public final class SimNode {
     /** The taint with which a cloud reports a machine as off. */
     public static final String SHUTDOWN = "node.cloudprovider.kubernetes.io/shutdown";
 
+    /** The devices of each node. A job that reports its pace asks for all of them. */
+    public static final String GPUS = "{'nvidia.com/gpu':'2'}";
+
     static final String NODES = "/api/v1/nodes/";
     static final String LEASES = "/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/";
     static final String FENCES = "/apis/fence.example/v1/namespaces/fusebox-system/fences/";
@@ -22,6 +27,9 @@ public final class SimNode {
     private static final String OTHERS = "/api/v1/namespaces/others/pods/";
     private static final int RENEW_SECONDS = 10;
     private static final int GRACE_SECONDS = 50;
+
+    /** The operator may learn of a repair this late: links are read once a minute, and an action takes its time. */
+    private static final int STALE_SLOWNESS_SECONDS = 120;
 
     public final String name;
     public final String path;
@@ -47,6 +55,8 @@ public final class SimNode {
     /** The names of the two pods here that belong to no group. */
     private final List<String> otherPods = new ArrayList<>();
 
+    private final List<Slowness> slowness = new ArrayList<>();
+    private double slowedUntil = Double.NEGATIVE_INFINITY;
     private String zone = "";
     private int powerCuts;
     private boolean cutOff;
@@ -65,8 +75,9 @@ public final class SimNode {
 
     private void register() {
         world.api.store(
-                path, "{'metadata':{'name':'%s','uid':'%s-%d'},'spec':{},'status':{}}".formatted(name, name, (long)
-                                world.now()));
+                path,
+                "{'metadata':{'name':'%s','uid':'%s-%d'},'spec':{},'status':{'capacity':%s}}"
+                        .formatted(name, name, (long) world.now(), GPUS));
         ready = false;
         heldByPerson = false;
     }
@@ -74,6 +85,37 @@ public final class SimNode {
     /** Returns the pods that the API server has on this node, or that still run on it. */
     public List<SimPod> pods() {
         return placed.stream().filter(pod -> !pod.isGone()).toList();
+    }
+
+    public void slowDown(Slowness fault) {
+        slowness.add(fault);
+    }
+
+    public void repair(Slowness fault) {
+        slowedUntil = slowdown() > 0 ? world.now() : slowedUntil;
+        slowness.remove(fault);
+    }
+
+    public List<Slowness> slowness() {
+        return List.copyOf(slowness);
+    }
+
+    /** Returns by how much the node makes each step of a job longer: 0.25 for a quarter. */
+    public double slowdown() {
+        return slowdown(_ -> true);
+    }
+
+    double slowdown(Predicate<Slowness.Cause> counts) {
+        double size = 0;
+        for (Slowness fault : slowness) {
+            size = counts.test(fault.cause()) ? Math.max(size, fault.size()) : size;
+        }
+        return size;
+    }
+
+    /** Returns whether the node slows a job, or has done so until a moment ago. */
+    public boolean hasJustSlowed() {
+        return slowdown() > 0 || world.now() - slowedUntil <= STALE_SLOWNESS_SECONDS;
     }
 
     public void powerOff() {
@@ -101,6 +143,11 @@ public final class SimNode {
         return List.of(
                 node.at("/status/nodeInfo/bootID").asText(),
                 node.at("/metadata/annotations").path(NodeFact.RECORD).asText());
+    }
+
+    /** Returns the entries of the Node's record. */
+    List<JsonNode> record() {
+        return ApiServerModel.parse(history().getLast()).valueStream().toList();
     }
 
     /** Lets the Node stand for a machine with that past. */
