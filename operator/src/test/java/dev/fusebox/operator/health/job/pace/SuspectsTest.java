@@ -216,7 +216,9 @@ class SuspectsTest {
     @Test
     void podOfTheSystemIsNoNeighbourOfOneWithoutDevices() {
         job.move(2, "n2", 0);
-        List.of("n2", "n4").forEach(node -> job.cluster.pod(new TestingPod("proxy-" + node).on(node).injected(false).fact()));
+        List.of("n2", "n4")
+                .forEach(node -> job.cluster.pod(
+                        new TestingPod("proxy-" + node).on(node).injected(false).fact()));
         degrade("n2");
 
         assertThat(gains()).hasSize(1);
