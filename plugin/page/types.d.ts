@@ -153,7 +153,7 @@ interface Suspect {
 interface Pace {
   unit?: string;
   usualMicroseconds?: number;
-  /** Present while the job is slower than usual. */
+  /** Present once the job has been 5 % slower for half an hour. */
   slowdown?: { since?: string; microseconds?: number; lostSeconds?: number };
   /** No part of timeLost. */
   lostSeconds?: number;

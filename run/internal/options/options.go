@@ -111,7 +111,7 @@ in the next epoch.
   --warm-import LIST further packages for --warm to import ahead, besides well-known libraries such as torch
   --on-join WHAT     when a member joins late: burn starts all again with it (default), continue leaves them running
   --watch-ranks      load a probe into each PyTorch process, so that a hang names the rank, whatever the transport
-  --fail-with-rank   the command has failed as soon as a rank of PyTorch or JAX dies or raises, behind any launcher
+  --fail-with-rank   fail the command once a rank of PyTorch or JAX dies or raises, unless torchrun will restart it
   --on-hang COMMAND  run this shell command when the group waits for this pod; $FUSEBOX_PID is the process that hangs
   --error-lines N    copy N last lines of standard error (1 KiB at most) and the output of --on-hang into the group's
                      status and the other pods' logs; with 0, they stay in this pod's log (0)

@@ -27,7 +27,7 @@ public final class PaceStatus {
     @JsonPropertyDescription("How long one unit usually takes; absent while that is not known.")
     public Long usualMicroseconds;
 
-    @JsonPropertyDescription("Present while the job is slower than usual.")
+    @JsonPropertyDescription("Present once the job has been 5 % slower for half an hour.")
     public Slowdown slowdown;
 
     @Min(0)
