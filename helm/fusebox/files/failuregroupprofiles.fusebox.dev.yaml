@@ -260,10 +260,8 @@ spec:
                       \ when that burns the fuse. Changes apply at once."
                     properties:
                       burnAfterSeconds:
-                        description: "Burns the fuse this long after the last progress,\
-                          \ if a member was reported, the job is past its start and\
-                          \ the group is not paused. If the ranks point to that member\
-                          \ more than 5 s into the pause, the time counts from then.\
+                        description: "The pause after which the fuse may burn, if\
+                          \ the job waits for a named member and is past its start.\
                           \ Choose more than the job's longest pause. Without any\
                           \ of the three limits, hangs are only reported. 1 to 86400\
                           \ s."
@@ -271,22 +269,20 @@ spec:
                         minimum: 1.0
                         type: "integer"
                       burnWhenAllWaitAfterSeconds:
-                        description: "Burns the fuse once every rank has waited for\
-                          \ this long, as with a stuck GPU kernel or link, unless\
-                          \ the job is starting or the group is paused. Needs fusebox-run\
-                          \ --watch-ranks. Choose more than the job's longest pause.\
-                          \ 1 to 86400 s."
+                        description: "The time after which the fuse may burn if every\
+                          \ rank waits, as with a stuck GPU kernel or link. Needs\
+                          \ fusebox-run --watch-ranks. Choose more than the job's\
+                          \ longest pause. 1 to 86400 s."
                         maximum: 86400.0
                         minimum: 1.0
                         type: "integer"
                       burnWhenLifelessAfterSeconds:
-                        description: "Burns the fuse once some rank waits and the\
-                          \ job has shown no sign of life for this long, unless the\
-                          \ job is starting or the group is paused. A pause that visibly\
-                          \ works may take any time. Needs fusebox-run --watch-ranks.\
-                          \ The limit grows with the job's own silent pauses, and\
-                          \ with a raised collective timeout. 1 to 86400 s, or 0 for\
-                          \ never."
+                        description: "The time without a sign of life after which\
+                          \ the fuse may burn, if some rank waits. A pause that visibly\
+                          \ works may take any time. Needs fusebox-run --watch-ranks\
+                          \ in all pods. The limit grows with the job's own silent\
+                          \ pauses, and with a raised collective timeout. 1 to 86400\
+                          \ s, or 0 for never."
                         maximum: 86400.0
                         minimum: 0.0
                         type: "integer"
@@ -415,10 +411,8 @@ spec:
                 type: "string"
               reform:
                 default: "Automatic"
-                description: "When the next epoch begins after a burn. Automatic:\
-                  \ once minMembers are ready, and no old command under fusebox-run\
-                  \ can still run. Manual: the annotation fusebox.dev/resume also\
-                  \ needs a new value."
+                description: "Whether the next epoch begins by itself after a burn.\
+                  \ Under Manual, it waits for a new value of the annotation fusebox.dev/resume."
                 enum:
                 - "Automatic"
                 - "Manual"
@@ -436,19 +430,19 @@ spec:
                 properties:
                   actOnPeersOnly:
                     default: false
-                    description: "Allows podAction, except Delete, while Kubernetes\
-                      \ sees a healthy pod, if three quarters of the members asked,\
-                      \ one each on two to five other nodes, confirm the failure for\
-                      \ 30 s, and the operator has not heard the pod for as long."
+                    description: "Lets podAction, except Delete, rest on the peers'\
+                      \ evidence while Kubernetes sees a healthy pod. Three quarters\
+                      \ of the members asked, one each on two to five other nodes,\
+                      \ must confirm the failure for 30 s."
                     type: "boolean"
                   forceDelete:
-                    description: "If true, a pod that terminates on a dead node is\
-                      \ deleted by force, so that its controller replaces it. A member\
-                      \ on another node must confirm the failure, and the fence time\
-                      \ must pass. For clusters without fencing: if the node is only\
-                      \ cut off, the program can then run twice, in some cases even\
-                      \ under fusebox-run. Has no effect with podAction None or MarkUnready.\
-                      \ Off if absent."
+                    description: "If true, a pod that terminates on a dead node may\
+                      \ be deleted by force, so that its controller replaces it. A\
+                      \ member on another node must confirm the failure, and the fence\
+                      \ time must pass. For clusters without fencing: if the node\
+                      \ is only cut off, the program can then run twice, in some cases\
+                      \ even under fusebox-run. Has no effect with podAction None\
+                      \ or MarkUnready. Off if absent."
                     type: "boolean"
                   healthyDelaySeconds:
                     default: 30
@@ -462,21 +456,20 @@ spec:
                     minimum: 0.0
                     type: "integer"
                   maxActions:
-                    description: "Number of repairs allowed in windowSeconds. After\
-                      \ that, none is made until the annotation fusebox.dev/resume\
-                      \ has a new value, and the group is Stalled while it needs one;\
-                      \ with replace, it only waits for the window to pass. Each agent\
-                      \ also counts its own restarts against it. 0 to 1000."
+                    description: "Number of repairs that may begin in windowSeconds;\
+                      \ a pod's mark does not count. The next then waits for a new\
+                      \ value of the annotation fusebox.dev/resume, or with replace\
+                      \ for the window to pass. Each agent also counts its own restarts\
+                      \ against it. 0 to 1000."
                     maximum: 1000.0
                     minimum: 0.0
                     type: "integer"
                   maxSecondsWithoutProgress:
-                    description: "How long a job under fusebox-run may keep failing\
-                      \ without progress before Fusebox gives it up. One that has\
-                      \ once run for ten minutes restarts with growing pauses until\
-                      \ then. Other rules, such as a fatal exit code or --restarts,\
-                      \ can change that time. Applies in every mode. 60 to 604800\
-                      \ s; 3300 if absent."
+                    description: "How long a job with the label fusebox.dev/run may\
+                      \ keep failing without progress before Fusebox leaves it to\
+                      \ its controller. Other rules, such as a fatal exit code or\
+                      \ --restarts, can change that time. Applies in every mode. 60\
+                      \ to 604800 s; 3300 if absent."
                     maximum: 604800.0
                     minimum: 60.0
                     type: "integer"
@@ -485,20 +478,19 @@ spec:
                     - type: "integer"
                     - type: "string"
                     default: "25%"
-                    description: "No repair begins while more members are unhealthy,\
-                      \ except those of replace and that of an unready, running member\
-                      \ which has reported its own failure for ten minutes beside\
-                      \ a healthy one. Starting members do not count. Those of one\
-                      \ node count as one, unless every node has some. 1 to 1000,\
-                      \ or 1% to 100% of the members, rounded down and at least 1."
+                    description: "Most repairs wait while more members are unhealthy;\
+                      \ those of replace do not. Starting members do not count, and\
+                      \ those of one node can count as one. 1 to 1000, or 1% to 100%\
+                      \ of the members, rounded down and at least 1."
                     maxLength: 4
                     maximum: 1000.0
                     minimum: 1.0
                     pattern: "^(100|[1-9][0-9]?)%$"
                     x-kubernetes-int-or-string: true
                   minIntervalSeconds:
-                    description: "Shortest time between two repairs of this group.\
-                      \ It does not delay fate RestartContainers. 0 to 86400 s."
+                    description: "Shortest time between the beginnings of two repairs.\
+                      \ It delays neither a pod's mark nor fate RestartContainers.\
+                      \ 0 to 86400 s."
                     maximum: 86400.0
                     minimum: 0.0
                     type: "integer"
@@ -523,11 +515,10 @@ spec:
                     type: "string"
                   nodeConditions:
                     description: "Node conditions by which other tools report a fault,\
-                      \ such as GpuXidError or KernelDeadlock. When a member fails\
-                      \ on a node that has one, podAction Restart evicts it, and nodeAction\
-                      \ applies even to a Ready node if the chart's nodeActions.namespaces\
-                      \ names this namespace. Under replace, a job's pod also leaves\
-                      \ such a node. At most 16."
+                      \ such as GpuXidError or KernelDeadlock. They count as evidence\
+                      \ against the node for podAction, nodeAction and replace. nodeAction\
+                      \ on a Ready node needs this namespace in the chart's nodeActions.namespaces.\
+                      \ At most 16."
                     items:
                       properties:
                         status:
@@ -548,26 +539,21 @@ spec:
                     type: "array"
                   patienceSeconds:
                     default: 30
-                    description: "How long the kubelet gets to restart a failed pod's\
-                      \ containers before podAction applies; nodeAction and replace\
-                      \ do not wait for it. It starts over with each container start.\
-                      \ Unless the node is broken, Fusebox also waits for a startup\
-                      \ probe, and for the kubelet's back-off until the third restart.\
-                      \ 0 to 3600 s."
+                    description: "How long a failed pod gets to recover before podAction\
+                      \ restarts or removes it; nodeAction and replace do not wait\
+                      \ for it. Fusebox can wait longer, as for a startup probe or\
+                      \ the kubelet's back-off. 0 to 3600 s."
                     maximum: 3600.0
                     minimum: 0.0
                     type: "integer"
                   podAction:
                     description: "The repair of a failed pod, unless replace takes\
-                      \ its place. Each but None first takes a pod of a StatefulSet,\
-                      \ Deployment or DaemonSet out of its Services. MarkUnready does\
-                      \ only that, also for the pods of other operators. Restart restarts\
-                      \ its containers in place (see fate for side effects), and falls\
-                      \ back to Evict if the agent does not answer, the node's Lease\
-                      \ is stale, the agent's container has no restart rule, the node\
-                      \ has one of nodeConditions, or a device of the pod is unhealthy.\
-                      \ Evict and the Restart of a ready pod respect PodDisruptionBudgets;\
-                      \ Delete does not."
+                      \ its place. A server's pod can first be taken out of its Services,\
+                      \ if it belongs to a StatefulSet, Deployment or DaemonSet. MarkUnready\
+                      \ does only that, for pods of any owner. Restart restarts its\
+                      \ containers in place (see fate for side effects), and falls\
+                      \ back to Evict where that cannot help. Evict and the Restart\
+                      \ of a ready pod respect PodDisruptionBudgets; Delete does not."
                     enum:
                     - "Delete"
                     - "Evict"
@@ -604,14 +590,14 @@ spec:
                     type: "object"
                   replace:
                     description: "If true, a DistributedJob under fusebox-run, or\
-                      \ a ModelReplica of a LeaderWorkerSet, gets a new pod for each\
-                      \ lost one, and podAction, forceDelete and actOnPeersOnly have\
-                      \ no effect. A job also leaves a node on which one pod keeps\
-                      \ failing, whatever nodeAction says, if the chart allows the\
-                      \ taint. A ClusteredService keeps its podAction. In mode Enforce,\
-                      \ unless fate is None, a command is killed 30 s after its pod's\
-                      \ last contact; longer detection timeouts raise that time. Off\
-                      \ if absent."
+                      \ a ModelReplica of a LeaderWorkerSet, may get a new pod for\
+                      \ a lost one, and podAction, forceDelete and actOnPeersOnly\
+                      \ have no effect. A job may also leave a node on which one pod\
+                      \ keeps failing, whatever nodeAction says, if the chart allows\
+                      \ the taint. A ClusteredService keeps its podAction. In mode\
+                      \ Enforce, unless fate is None, a command is killed 30 s after\
+                      \ its pod's last contact; longer detection timeouts raise that\
+                      \ time. Off if absent."
                     type: "boolean"
                   restartDelayMilliseconds:
                     default: 0
@@ -623,18 +609,18 @@ spec:
                     type: "integer"
                   stormCooldownSeconds:
                     default: 60
-                    description: "How long no repair begins after a storm of failures,\
-                      \ with the exceptions of maxUnhealthy. 0 to 86400 s."
+                    description: "How long most repairs wait after a storm of failures.\
+                      \ 0 to 86400 s."
                     maximum: 86400.0
                     minimum: 0.0
                     type: "integer"
                   unsavedWorkSeconds:
                     description: "The work that a restart of the job loses, such as\
-                      \ the time between its checkpoints. With replace, a job that\
-                      \ has become slower is interrupted to leave a degraded node\
-                      \ once it has lost more than this and a restart. Under --save-within\
-                      \ it counts as 0. If absent, a pod leaves such a node only at\
-                      \ a restart that happens anyway. 0 to 604800 s."
+                      \ the time between its checkpoints. A job that has become slower\
+                      \ is interrupted to leave a node only once it has lost more\
+                      \ than this and a restart. With --save-within in all pods it\
+                      \ counts as 0; otherwise, if it is absent, the job is not interrupted\
+                      \ for that. 0 to 604800 s."
                     maximum: 604800.0
                     minimum: 0.0
                     type: "integer"

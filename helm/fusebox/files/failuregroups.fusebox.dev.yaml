@@ -1240,7 +1240,8 @@ spec:
                     minimum: 0.0
                     type: "integer"
                   slowdown:
-                    description: "Present once the job has been 5 % slower for half an hour."
+                    description: "Present once the job has been 5 % slower for half\
+                      \ an hour."
                     properties:
                       lostSeconds:
                         description: "The time that it has cost so far."

@@ -31,14 +31,14 @@ class SlowNodesTest {
         assertThat(account.lostToSlowNodes()).isBetween(1.0 * HOUR, 2.5 * HOUR);
     }
 
-    /** Until it has measured a restart, the operator takes one to cost 900 s. The unsaved work would be over 2000 s. */
+    /** Until it has measured a restart, the operator takes a move to cost 1200 s. The unsaved work would be over 2000 s. */
     @Test
     void jobThatSavesOnASignalLeavesASlowPortWithoutLosingWork() {
         Account account = play("days=1 save-within=60", Cause.PORT_RATE, Rival.FUSEBOX);
 
         assertThat(account.findings).isEmpty();
         assertThat(account.interruptions).isEqualTo(1);
-        assertThat(account.lostToSlowNodes()).isBetween(900.0, 1_300.0);
+        assertThat(account.lostToSlowNodes()).isBetween(1_200.0, 1_600.0);
     }
 
     @Test
