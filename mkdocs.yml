@@ -123,7 +123,7 @@ nav:
     - develop/protocol.md
     - develop/who-watches-whom.md
     - develop/hang-detection.md
-  - develop/pace.md
+    - develop/pace.md
     - develop/agent.md
     - repository/operator/DESIGN.md
     - develop/acting.md

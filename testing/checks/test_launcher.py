@@ -14,7 +14,7 @@ from embedded.failure import Failure
 # The program behind each name of ./fusebox measure, below testing/measure.
 MEASUREMENTS = {name: f"{name}/run" for name in ("cost", "hang", "mesh", "monitoring", "ranks", "rivals", "training")}
 MEASUREMENTS |= {"coordinator": "coordinator/run", "jobset": "jobset/run", "start": "start/run", "warm": "warm/run"}
-MEASUREMENTS |= {"services": "services/run"}
+MEASUREMENTS |= {"services": "services/run", "pace": "pace/run"}
 MEASUREMENTS |= {"flood": "cost/flood", "swarm": "load/run", "control-plane": "load/control-plane"}
 # The class behind each measurement in Java.
 JAVA_MEASUREMENTS = {"calm": "falsealarms.FalseAlarms", "life": "soak.SoakCommand"}
