@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  */
 enum TaintRule implements Rule<TaintRule.ClosedNodes, List<Actions.NodeRelease>> {
     /**
-     * A pod has waited in vain for another node, so a closed node is reopened. The wait is ten minutes, in which an
+     * A pod has waited and found no other node, so a closed node is reopened. The wait is ten minutes, in which an
      * autoscaler can add one. Otherwise the job would stand still for hours beside a node that may work. When the node
      * was left for the first time, and only for failures of one pod, the wait is short, because a new pod there has yet
      * to be tried. The node that was closed first comes first, also if another job of the same pool has closed it for
