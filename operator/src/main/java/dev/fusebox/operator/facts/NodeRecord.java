@@ -30,6 +30,9 @@ public record NodeRecord(String boot, List<Entry> entries) {
     /** Nine of ten broken servers are repaired within this time. */
     private static final Duration LEFT_MEMORY = Duration.ofDays(14);
 
+    /** A slow node still works, so its repair can wait for months. */
+    private static final Duration SLOW_MEMORY = Duration.ofDays(100);
+
     private static final int MAX_DOUBLINGS = 5;
 
     /** What an entry tells. The annotation stores the names. */
@@ -58,10 +61,6 @@ public record NodeRecord(String boot, List<Entry> entries) {
         private boolean speaksAgainstNode() {
             return !Set.of(UNREADY, NO_ROOM, WORKED, SLOW, SOUND_LINKS).contains(this);
         }
-
-        private boolean awaitsRepair() {
-            return this == LEFT || this == SLOW;
-        }
     }
 
     /**
@@ -76,7 +75,7 @@ public record NodeRecord(String boot, List<Entry> entries) {
         }
 
         private boolean isRemembered(Instant now) {
-            return now.isBefore(at.plus(what.awaitsRepair() ? LEFT_MEMORY : FAILURE_MEMORY));
+            return now.isBefore(at.plus(what == What.LEFT ? LEFT_MEMORY : FAILURE_MEMORY));
         }
     }
 
@@ -119,7 +118,9 @@ public record NodeRecord(String boot, List<Entry> entries) {
 
     /** Returns the record as it counts now. It expires as a whole, once each of its entries is too old. */
     public NodeRecord current(Instant now) {
-        return entries.stream().anyMatch(entry -> entry.isRemembered(now)) ? this : cleared();
+        boolean isSlow =
+                slow().filter(entry -> now.isBefore(entry.at.plus(SLOW_MEMORY))).isPresent();
+        return isSlow || entries.stream().anyMatch(entry -> entry.isRemembered(now)) ? this : cleared();
     }
 
     /** Returns how many entries speak against the node that are older than a failure at that time. */

@@ -74,7 +74,7 @@ class NodeRecordsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"CRASH, 1, false", "LEFT, 14, true", "SLOW, 14, true"})
+    @CsvSource({"CRASH, 1, false", "LEFT, 14, true", "SLOW, 100, true"})
     void recordAndTaintAreRemovedWhenTheRecordExpires(What what, int days, boolean avoided) {
         happens("n0", what, GROUP);
         nodes.pass(Duration.ofDays(days).minus(REST.multipliedBy(3)));

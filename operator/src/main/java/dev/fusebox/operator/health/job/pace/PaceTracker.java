@@ -28,7 +28,7 @@ public final class PaceTracker {
     /** The limit of {@code status.pace.leftNodes}. */
     private static final int MAX_LEFT = 16;
 
-    /** A pod that is created within this time after another has left is its successor. */
+    /** A node that a pod has left is avoided for at most this time while the successor waits for another. */
     private static final Duration SUCCESSION = Duration.ofHours(1);
 
     /** The status takes new figures at most once in this many blocks. */
@@ -125,6 +125,14 @@ public final class PaceTracker {
         members.stream()
                 .filter(member -> comparison.sound().contains(member.name()))
                 .forEach(member -> soundNodes.add(member.node()));
+        // When a left node has a member and no evidence against it, it is repaired, and its next fault is a new one.
+        left.removeIf(known -> members.stream()
+                .filter(member -> member.node().equals(known.node()))
+                .anyMatch(member -> !comparison.degraded().containsKey(member.name())
+                        && now.cluster
+                                .node(member.node())
+                                .filter(now.spec.remediation()::namesFaultOf)
+                                .isEmpty()));
     }
 
     /** Forgets the job, because the group's pods now belong to another one of the same name. The sum of time stays. */
@@ -204,12 +212,9 @@ public final class PaceTracker {
                 .toList();
     }
 
-    /** When the scheduler has put the successor on the same node, it would probably do so again. */
+    /** When the scheduler has put a pod on a node that another has left, it would probably do so again. */
     private boolean hasComeBack(PodFact pod) {
-        return left.stream()
-                .filter(known -> known.node().equals(pod.node()))
-                .anyMatch(known -> pod.scheduling().createdAt().stream()
-                        .allMatch(known.at().plus(SUCCESSION)::isAfter));
+        return left.stream().anyMatch(known -> known.node().equals(pod.node()));
     }
 
     private Set<String> justLeft(Scene now) {

@@ -8,7 +8,7 @@ import dev.fusebox.operator.health.input.ClusterFacts;
 import java.util.Map;
 
 /** Tells whether a pod has its node to itself, and whether it could get another. */
-record Room(ClusterFacts cluster, RemediationPolicy policy) {
+public record Room(ClusterFacts cluster, RemediationPolicy policy) {
     /** A pod sees all devices of its node, so those that it reports may be another pod's. */
     boolean hasNodeToItself(PodFact pod) {
         Map<String, Long> own = pod.scheduling().devices();
@@ -22,7 +22,7 @@ record Room(ClusterFacts cluster, RemediationPolicy policy) {
     }
 
     /** Without a spare, the new pod would at best come back, and at worst find its node taken by another job. */
-    boolean hasSpareFor(PodFact pod) {
+    public boolean hasSpareFor(PodFact pod) {
         return cluster.node(pod.node()).stream()
                 .anyMatch(own -> cluster.nodes().stream()
                         .filter(node -> !node.name().equals(own.name())

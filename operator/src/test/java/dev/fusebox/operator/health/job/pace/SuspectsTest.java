@@ -178,14 +178,18 @@ class SuspectsTest {
     }
 
     @Test
-    void podThatComesToALeftNodeMuchLaterMayLeaveIt() {
+    void podThatComesToALeftNodeMuchLaterStaysUntilThatNodeHasBeenRepaired() {
         job.widths.put("n2", 8);
         job.work(15);
         job.move(2, "n4", 8);
         job.work(120);
         job.move(0, "n2", 8);
         degrade("n2");
+        assertThat(gains()).isEmpty();
 
+        job.widths.remove("n2");
+        job.work(20);
+        degrade("n2");
         assertThat(gains()).singleElement().matches(Optional::isPresent);
     }
 
