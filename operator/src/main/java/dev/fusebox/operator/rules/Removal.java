@@ -25,7 +25,7 @@ public record Removal(Ground ground, RemovalId id, List<Reason> obstacles) {
                 "the job has shown no sign of life since its command restart, so %s may hold leftovers of the last start"),
         NO_OPERATOR("the job waits for %s, which has not reached the operator for 30 s"),
         RESTART_FAILED("%s has caused another failure after a command restart"),
-        CLOSED_NODE("the job has failed again, and %s is on a node that takes no new pods"),
+        CLOSED_NODE("the job has failed, and %s is on a node that takes no new pods"),
         REPEATED_FAILURE("%s has failed on a node that has had failures before"),
         REFUSED_POD("the node did not admit or start %s"),
         UNHEALTHY_DEVICE("the job restarts, and a device of %s is unhealthy"),

@@ -51,7 +51,7 @@ public record RecoveryQuestions(PodFact pod) {
                 crash,
                 List.of(pod),
                 Optional.empty(),
-                List.of(new Site(pod, node, false, false, 2)),
+                List.of(new Site(pod, node, false, false, false, 2)),
                 List.of(),
                 Optional.empty(),
                 false,

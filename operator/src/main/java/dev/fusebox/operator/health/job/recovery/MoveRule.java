@@ -76,17 +76,19 @@ enum MoveRule implements Rule<JobFailure, Remedy> {
     },
 
     /**
-     * The job has failed again without progress, so a pod leaves a node that is cordoned or has an unknown taint.
-     * Otherwise a hang or a dead link would keep the job on a node that was closed for that very fault. One failure is
-     * not enough, because a node may be cordoned only to empty it, and Fusebox cannot reopen it if the pod finds no
-     * other.
+     * The job has failed, so a pod leaves a node that is cordoned or has an unknown taint. Otherwise the job would stay
+     * on a node that was closed because it is slow, or for that very fault. A node may be cordoned only to empty it, and
+     * Fusebox cannot reopen it if the pod finds no other. So a first failure is enough only if the job would leave the
+     * node without Fusebox too.
      */
     CLOSED_NODE {
         @Override
         public Optional<Remedy> match(JobFailure failure) {
-            Stream<Site> closed = failure.members().stream().filter(Site::isClosed);
-            return move(failure, Ground.CLOSED_NODE, closed)
-                    .filter(_ -> failsAgain(failure) && mayTryAnotherPod(failure));
+            boolean isFirstRemedy = failure.isOfProgram() && failure.hasLedTo(Rung.RESTART);
+            Stream<Site> closed = failure.members().stream()
+                    .filter(site ->
+                            site.isClosed() && (failsAgain(failure) || (isFirstRemedy && site.wouldLeaveAnyway())));
+            return move(failure, Ground.CLOSED_NODE, closed).filter(_ -> mayTryAnotherPod(failure));
         }
     },
 

@@ -1,6 +1,8 @@
 package dev.fusebox.operator.health.job.recovery;
 
 import dev.fusebox.operator.facts.NodeFact;
+import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.facts.RemediationPolicy;
 import dev.fusebox.operator.health.input.NodeState;
 import dev.fusebox.operator.rules.Lease;
 import java.util.Collection;
@@ -17,6 +19,9 @@ public interface Nodes {
     Optional<NodeFact> named(String name);
 
     NodeState state(String name);
+
+    /** Returns whether another open node of the pod's pool seems to be free for its successor. */
+    boolean hasSpareFor(PodFact pod, RemediationPolicy policy);
 
     /** Returns how lately the node's kubelet has renewed its Lease. */
     Lease lease(String name);

@@ -11,9 +11,17 @@ import java.util.Optional;
  * @param hasListedCondition whether the node has one of the group's {@code nodeConditions}. When all open nodes have
  *     one, that does not count, because a move would gain nothing
  * @param backsOff whether a pod has lately left this node, found no other, and no node has become free since
+ * @param wouldLeaveAnyway whether the node is closed, a spare is in sight, and the controller would answer a failure with
+ *     new pods for all, so that without Fusebox the job would now leave the node
  * @param starts the number of epochs in which the pod's container has run
  */
-public record Site(PodFact pod, NodeFact node, boolean hasListedCondition, boolean backsOff, int starts) {
+public record Site(
+        PodFact pod,
+        NodeFact node,
+        boolean hasListedCondition,
+        boolean backsOff,
+        boolean wouldLeaveAnyway,
+        int starts) {
     static Optional<Site> of(PodFact pod, Observation seen, RecoveryState state) {
         return seen.nodes()
                 .named(pod.node())
@@ -22,6 +30,9 @@ public record Site(PodFact pod, NodeFact node, boolean hasListedCondition, boole
                         node,
                         hasListedCondition(node, seen),
                         node.record().backsOff(seen.wall()) && !state.room().hasGrown(node, seen),
+                        node.isClosedTo(pod)
+                                && pod.command().rules().recreatesAllPods()
+                                && seen.nodes().hasSpareFor(pod, seen.spec().remediation()),
                         state.starts().getOrDefault(pod.uid(), 0)));
     }
 

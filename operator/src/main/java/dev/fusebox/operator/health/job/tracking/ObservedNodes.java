@@ -1,8 +1,11 @@
 package dev.fusebox.operator.health.job.tracking;
 
 import dev.fusebox.operator.facts.NodeFact;
+import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.facts.RemediationPolicy;
 import dev.fusebox.operator.health.input.ClusterFacts;
 import dev.fusebox.operator.health.input.NodeState;
+import dev.fusebox.operator.health.job.pace.Room;
 import dev.fusebox.operator.health.job.recovery.Nodes;
 import dev.fusebox.operator.rules.Lease;
 import java.util.Collection;
@@ -27,6 +30,11 @@ record ObservedNodes(ClusterFacts facts, Function<String, NodeState> states, lon
     @Override
     public NodeState state(String name) {
         return states.apply(name);
+    }
+
+    @Override
+    public boolean hasSpareFor(PodFact pod, RemediationPolicy policy) {
+        return new Room(facts, policy).hasSpareFor(pod);
     }
 
     @Override

@@ -4,6 +4,8 @@ import dev.fusebox.operator.facts.ConditionStatus;
 import dev.fusebox.operator.facts.NodeFact;
 import dev.fusebox.operator.facts.NodeRecord;
 import dev.fusebox.operator.facts.NodeStanding;
+import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.facts.RemediationPolicy;
 import dev.fusebox.operator.health.input.NodeState;
 import dev.fusebox.operator.rules.BadNodeMark;
 import dev.fusebox.operator.rules.Lease;
@@ -84,6 +86,12 @@ final class StoryNodes implements Nodes {
             return poweredOff.contains(name) ? NodeState.OFF : NodeState.SILENT;
         }
         return names.contains(name) ? NodeState.READY : NodeState.NOT_READY;
+    }
+
+    /** Only w is free. */
+    @Override
+    public boolean hasSpareFor(PodFact pod, RemediationPolicy policy) {
+        return named("w").filter(NodeFact::takesPods).isPresent();
     }
 
     @Override
