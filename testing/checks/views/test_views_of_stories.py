@@ -77,6 +77,14 @@ def test_fault_between_two_agents_that_reach_the_operator_is_a_broken_link(momen
     assert "cut off" not in shown.plugin("why", key_of(moment))
 
 
+def test_member_of_three_that_reaches_only_the_operator_has_broken_links(moments, shown):
+    moment = moments["blocked-member-40"]
+    (links,) = (each for each in moment["group"]["status"]["conditions"] if each["type"] == "LinksHealthy")
+    assert (links["status"], "cannot reach store-1" in links["message"]) == ("False", True)
+    expect(shown.group(moment).locator("#headline")).to_have_text("store-1 could not be reached by some members.")
+    assert "cut off" not in shown.plugin("why", key_of(moment))
+
+
 @pytest.mark.parametrize(("story", "size"), [("rollout", 3), ("rollout-of-pair", 2)])
 def test_rollout_causes_no_error_no_advice_on_the_network_and_no_false_count(moments, story, size):
     statuses = [moment["group"]["status"] for name, moment in moments.items() if re.fullmatch(rf"{story}-\d+", name)]

@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
 
@@ -153,7 +154,9 @@ final class GroupStateBuilder {
 
     private Map<String, List<String>> blindLinks(SuspicionAggregator suspicions, List<PodFact> pods, Evaluation now) {
         if (!epoch.isPairWithBrokenLink(pods, now.nowNanos())) {
-            return suspicions.blindLinks();
+            Map<String, List<String>> links = new TreeMap<>(suspicions.blindLinks());
+            links.putAll(epoch.cutFromPeers(pods, now.nowNanos()));
+            return links;
         }
         String first = pods.getFirst().uid();
         String second = pods.getLast().uid();

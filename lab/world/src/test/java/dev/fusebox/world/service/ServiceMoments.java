@@ -40,6 +40,7 @@ public final class ServiceMoments {
                                 new ServiceFault(1, Kind.CUT_NODE, 1, 100),
                                 new ServiceFault(600, Kind.LOSE_NODE, 2, 0)),
                         play("broken-link", 2, List.of(40), new ServiceFault(1, Kind.BLOCK_ALL_PEER_PORTS, 0, 100)),
+                        play("blocked-member", 3, List.of(40), new ServiceFault(1, Kind.BLOCK_PEER_PORT, 1, 100)),
                         play("rollout", 3, everySecond, new ServiceFault(1, Kind.ROLL_OUT, 0, 0)),
                         play("rollout-of-pair", 2, everySecond, new ServiceFault(1, Kind.ROLL_OUT, 0, 0)))
                 .flatMap(List::stream)

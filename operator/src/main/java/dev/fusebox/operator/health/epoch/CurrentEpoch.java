@@ -7,10 +7,13 @@ import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.model.EpochState;
 import dev.fusebox.operator.health.model.Fuse;
+import dev.fusebox.operator.health.model.Vote;
 import dev.fusebox.operator.health.suspicion.OpenFailureCases;
 import dev.fusebox.operator.health.suspicion.SuspicionAggregator;
 import dev.fusebox.proto.v1.GroupEpoch;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * The operator's record of a group's current epoch: its number, its members, and its fuse. Before the first epoch, and
@@ -193,6 +196,24 @@ public final class CurrentEpoch {
                 .allMatch(uid -> cases.isOpen(uid)
                         && agentStates.isAttached(uid)
                         && eligibility(nowNanos).isOutOfReachOf(pods.stream().map(PodFact::uid), uid));
+    }
+
+    /**
+     * Returns the members of a service that reach the operator but not their peers, each with the members that have voted
+     * against it. A stream can outlast a cut by some seconds, so such a member must have reported the burn itself.
+     */
+    public Map<String, List<String>> cutFromPeers(List<PodFact> pods, long nowNanos) {
+        Map<String, List<String>> voters = new TreeMap<>();
+        if (spec.isService() && pods.size() > 2) {
+            cases.open().stream()
+                    .filter(open -> agentStates.isAttached(open.uid())
+                            && agentStates.burnt(open.uid(), spec.key(), open.epoch())
+                            && eligibility(nowNanos).outOfReach(open.uid()))
+                    .forEach(open -> voters.put(
+                            open.uid(),
+                            open.voters().stream().map(Vote::observer).toList()));
+        }
+        return voters;
     }
 
     /** Returns whether the epoch burnt before this leader could learn its members from their agents. */

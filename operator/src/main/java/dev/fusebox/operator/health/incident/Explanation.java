@@ -98,7 +98,7 @@ record Explanation(
                 .map(uid -> cause.addSubjects(uid).build());
     }
 
-    /** When the members of a pair have lost contact while both reach the operator, makes their link the cause. */
+    /** When members of a service have lost contact while they reach the operator, makes their link the cause. */
     private static Optional<Cause> ofLinkInPair(Cause burn, EpochEvidence known) {
         boolean bySilence = burn.getVerdict() == VerdictKind.UNREACHABLE || burn.getVerdict() == VerdictKind.ISOLATED;
         return Optional.of(known.linkEnds)
@@ -107,7 +107,10 @@ record Explanation(
                         .clearSubjects()
                         .addAllSubjects(ends)
                         .setVerdict(VerdictKind.LINK_DEGRADED)
-                        .setDetail("both reach the operator, but not each other")
+                        .setDetail(
+                                ends.size() == 2
+                                        ? "both reach the operator, but not each other"
+                                        : "in contact with the operator, but not with its peers")
                         .build());
     }
 

@@ -224,6 +224,11 @@ public final class IncidentTracker {
             newest.ifPresent(incident -> incident.evidence.addBrokenLink(
                     selected.stream().map(PodFact::uid).toList()));
         }
+        // Two names would read as the two ends of one link.
+        List<String> cut =
+                List.copyOf(epoch.cutFromPeers(selected, now.nowNanos()).keySet());
+        newest.filter(incident -> cut.size() != 2 && cut.stream().anyMatch(incident.evidence::hasReported))
+                .ifPresent(incident -> incident.evidence.addBrokenLink(cut));
         // When the recovery has gone beyond a restart of the commands, by replacing a pod or by leaving the job to its
         // workload's controller, the cause is final, because the exits that follow are caused by Fusebox itself.
         newest.filter(incident -> incident.evidence.changed
