@@ -75,6 +75,13 @@ def test_failed_test_is_selected_in_the_words_of_its_runner(suite, case, argumen
     assert argument in suites.BY_NAME[suite].select([case])
 
 
+def test_report_has_the_seconds_of_the_suite_and_of_each_test_with_the_slowest_first(runner, tmp_path):
+    quick, slow = PASSED.replace('name="p', 'time="9.04" name="p'), FAILED.replace('name="f', 'time="1,200" name="f')
+    runner.run([reporting("a", quick, slow)])
+    whole, *tests = (tmp_path / "reports/a/durations.tsv").read_text().splitlines()
+    assert (whole.split("\t")[1], tests) == ("suite a", ["1200.0\tA fails", "9.0\tA passes"])
+
+
 def test_incomplete_junit_report_counts_as_a_failure(runner):
     runner.run([Suite("a", 'echo "<testsuite>" >"$REPORTS/a.xml"')])
     assert runner.total.summary().endswith("\n0 passed, 1 failed")

@@ -1,6 +1,7 @@
 """Adds up the JUnit reports of all three test runners. No other code prints the line `N passed, N failed`."""
 
 from collections.abc import Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field
 from pathlib import Path
 from xml.etree import ElementTree
@@ -47,6 +48,17 @@ def read(reports: list[Path]) -> Results:
             else:
                 results.passed += 1
     return results
+
+
+def durations(reports: list[Path]) -> list[str]:
+    """A line for each test that these reports have timed, with its seconds first. The slowest comes first."""
+    found = []
+    for report in reports:
+        with suppress(ElementTree.ParseError):
+            found += [case for case in ElementTree.parse(report).iter("testcase") if case.get("time")]
+    # JUnit writes a comma between thousands.
+    rows = [(float(case.attrib["time"].replace(",", "")), case.get("classname"), case.get("name")) for case in found]
+    return [f"{seconds:.1f}\t{place} {name}\n" for seconds, place, name in sorted(rows, key=lambda row: -row[0])]
 
 
 def _describe(case: ElementTree.Element, outcome: ElementTree.Element) -> str:

@@ -23,6 +23,8 @@ LOG_LINES_SHOWN = 300
 NEEDS_IN_WORDS = {"jdk": "a JDK >= 25", "clone": "a git clone", "history": "the git history (git fetch --unshallow)"}
 # While a suite has failed, not started or not finished, this file in its folder holds the arguments that repeat it.
 REPEAT = "repeat.json"
+# Each try of a suite adds its own seconds and those of its tests to this file in its folder.
+DURATIONS = "durations.tsv"
 # The runner holds the other end of the standard input, so a suite ends even if the runner gets SIGKILL.
 END_WITH_RUNNER = "exec 3<&0 </dev/null; { read -r _ <&3 || kill 0; } & exec 3<&-\n"
 
@@ -158,14 +160,18 @@ class Runner:
         with process:
             code = self._wait(suite, process, log)
         self._running.discard(process)
-        found = _results(suite, code, log)
+        found, seconds = _results(suite, code, log), time.monotonic() - began
+        with (reports / DURATIONS).open("a", encoding="utf-8") as file:
+            file.writelines(
+                [f"{seconds:.1f}\tsuite {suite.name}\n", *results.durations(sorted(reports.rglob("*.xml")))]
+            )
         if suite.keeps_passes and product.fingerprint(self._root) != self._product:
             passes.forget(reports)
         if not found.failed:
             (reports / REPEAT).unlink()
             if not suite.arguments and product.fingerprint(self._root) == self._product:
                 passes.keep_suite(reports, self._product)
-            self._say(suite, f"done in {time.monotonic() - began:.0f} s" + f", {found.passed} tests" * suite.has_tests)
+            self._say(suite, f"done in {seconds:.0f} s" + f", {found.passed} tests" * suite.has_tests)
             return found
         if len(found.cases) == len(found.failed):
             (reports / REPEAT).write_text(json.dumps(suite.select(found.cases)))
