@@ -209,6 +209,23 @@ def test_passed_suite_counts_in_a_later_run_until_the_product_changes(runner, tm
     assert later.total.passed == 3 - len(remaining)
 
 
+@pytest.mark.parametrize(
+    ("changed", "remaining"),
+    [
+        ("operator/src/main/A.java", ["long-upgrade"]),
+        ("run/main.go", ["long-upgrade", "long-loopback"]),
+        ("testing/cluster/embedded/up.py", ["long-embedded-cluster"]),
+    ],
+)
+def test_change_outdates_only_the_passes_of_the_suites_that_run_that_part(runner, tmp_path, changed, remaining):
+    names = "long-upgrade", "long-loopback", "long-embedded-cluster"
+    three = [replace(reporting(name, PASSED), parts=suites.BY_NAME[name].parts) for name in names]
+    runner.run(three)
+    (tmp_path / changed).parent.mkdir(parents=True)
+    (tmp_path / changed).touch()
+    assert [suite.name for suite in Runner(tmp_path, tmp_path / "reports").not_yet_passed(three)] == remaining
+
+
 def test_no_pass_is_recorded_for_a_part_of_a_suite_or_while_the_product_changes(runner, tmp_path):
     part = replace(reporting("a", PASSED), arguments=("one",))
     disturbed = Suite("b", f"touch pom.xml; {reporting('b', PASSED).command}")

@@ -1,4 +1,4 @@
-"""Keeps the passes of a release suite in its folder of reports, for one state of the product's code.
+"""Keeps the passes of a release suite in its folder of reports, for one state of the code that it runs.
 
 pytest (kept_passes.py) and JUnit (junit/KeptPasses.java) add a line to the file of passes as soon as a test has passed,
 so a killed run loses only the running test. They leave out the tests that the file names at their start. The other

@@ -49,6 +49,8 @@ class Suite:
     replaces_cluster: bool = False
     # Whether it takes only the processor time that other suites leave.
     is_idle: bool = False
+    # The parts of product.py that its tests run. A change of another part outdates none of its passes.
+    parts: tuple[str, ...] = product.ALL
 
 
 class Runner:
@@ -63,7 +65,7 @@ class Runner:
         self._resumes = resumes
         self._root = root
         self._folder = folder
-        self._product = product.fingerprint(root)
+        self._code = product.Snapshot(root)
         self._progress_seconds = progress_seconds
         self._began = time.monotonic()
         self._running: set[subprocess.Popen[bytes]] = set()
@@ -91,7 +93,7 @@ class Runner:
         remaining = []
         for suite in suites:
             reports = self._folder / suite.name
-            if suite.has_tests and passes.suite_has_passed(reports, self._product):
+            if suite.has_tests and passes.suite_has_passed(reports, self._fingerprint(suite)):
                 found = _results(suite, 0, reports / "log")
                 self.total.add(found)
                 self._say(suite, f"has passed on this product code, {found.passed} tests; name it to run it again")
@@ -165,12 +167,13 @@ class Runner:
             file.writelines(
                 [f"{seconds:.1f}\tsuite {suite.name}\n", *results.durations(sorted(reports.rglob("*.xml")))]
             )
-        if suite.keeps_passes and product.fingerprint(self._root) != self._product:
+        has_changed = product.Snapshot(self._root, suite.parts).fingerprint(suite.parts) != self._fingerprint(suite)
+        if suite.keeps_passes and has_changed:
             passes.forget(reports)
         if not found.failed:
             (reports / REPEAT).unlink()
-            if not suite.arguments and product.fingerprint(self._root) == self._product:
-                passes.keep_suite(reports, self._product)
+            if not suite.arguments and not has_changed:
+                passes.keep_suite(reports, self._fingerprint(suite))
             self._say(suite, f"done in {seconds:.0f} s" + f", {found.passed} tests" * suite.has_tests)
             return found
         if len(found.cases) == len(found.failed):
@@ -178,14 +181,18 @@ class Runner:
         self._say(suite, "\n".join([f"FAILED. The end of {log}:", *_lines(log)[-LOG_LINES_SHOWN:]]))
         return found
 
+    def _fingerprint(self, suite: Suite) -> str:
+        """That of the code when the run began, from which the builds were made."""
+        return self._code.fingerprint(suite.parts)
+
     def _prepare(self, suite: Suite, reports: Path) -> int:
         """Returns the number of tests whose pass the folder keeps."""
-        if suite.keeps_passes and self._resumes and passes.can_resume(reports, self._product):
+        if suite.keeps_passes and self._resumes and passes.can_resume(reports, self._fingerprint(suite)):
             return passes.resume(reports)
         shutil.rmtree(reports, ignore_errors=True)
         reports.mkdir(parents=True)
         if suite.keeps_passes:
-            passes.begin(reports, self._product)
+            passes.begin(reports, self._fingerprint(suite))
         return 0
 
     def _wait(self, suite: Suite, process: subprocess.Popen[bytes], log: Path) -> int | None:

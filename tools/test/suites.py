@@ -3,6 +3,7 @@
 import shlex
 from dataclasses import replace
 
+import product
 from commands import JAVA, go, junit, maven, maven_linters, pytest
 from runner import Suite
 
@@ -150,6 +151,15 @@ _SUITES = [
         f"{BUILD_CLUSTER}; {BUILD_RELEASES}; tools/test/build testing/compat",
     ),
 ]
-BY_NAME = {suite.name: suite for suite in _SUITES}
+# The suites that run only some parts of the product.
+_PARTS = {
+    "embedded-cluster": product.EMBEDDED_CLUSTER,
+    "long-embedded-cluster": product.EMBEDDED_CLUSTER,
+    "long-fusebox-run": product.AGENT,
+    "long-cgroup-v2": product.AGENT,
+    "long-loopback": (*product.AGENT, "client", "deploy"),
+    "long-modules": (*product.AGENT, "api", "operator"),
+}
+BY_NAME = {suite.name: replace(suite, parts=_PARTS.get(suite.name, product.ALL)) for suite in _SUITES}
 # Making the images on the way saves a second build.
 EXTRAS_WITH_IMAGES = replace(BY_NAME["build-images"], name="build-extras")
