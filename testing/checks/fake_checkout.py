@@ -50,6 +50,35 @@ def test_long(name):
 def test_short(name):
     run(name)
 """
+ROTATING_CASES = """
+import pytest
+from test_cases import run
+
+pytestmark = pytest.mark.long
+
+@pytest.mark.rotating(each="fault launcher")
+@pytest.mark.parametrize("fault", "fgh")
+@pytest.mark.parametrize("launcher", "lm")
+def test_pair(fault, launcher):
+    run(f"pair-{fault}{launcher}")
+
+@pytest.mark.rotating("shared", cases=2)
+@pytest.mark.parametrize("number", [*range(20), pytest.param("timed", marks=pytest.mark.measurement)])
+def test_number(number):
+    run(f"shared-{number}")
+
+@pytest.mark.rotating("shared", cases=2)
+def test_single():
+    run("shared-single")
+
+@pytest.mark.when_changed("rival")
+def test_rival():
+    run("rival")
+
+@pytest.mark.only_in_full
+def test_soak():
+    run("soak")
+"""
 JAVA_CASES = """
 import java.nio.file.*;
 import java.util.stream.Stream;
@@ -86,7 +115,8 @@ class Checkout:
         self.script("tools/test/missing", "true")
         self.script("tools/test/build", "true")
         self.script("tools/pytest", f'exec "{sys.executable}" -B -m pytest -p no:cacheprovider "$@"')
-        self.write("pytest.ini", "[pytest]\npythonpath = tools/test\nmarkers = long\n")
+        markers = (root / "pytest.ini").read_text().partition("\nmarkers =")[2]
+        self.write("pytest.ini", f"[pytest]\npythonpath = tools/test\nmarkers ={markers}")
         self.write("cases/test_cases.py", CASES)
         self.write("tools/test/fake.py", PROGRAM)
 

@@ -95,7 +95,9 @@ def test_each_released_suite_can_be_named_beside_its_option(launcher, option):
     assert [line.split()[0] for line in listed] == RELEASED_SUITES[option].split()
 
 
-@pytest.mark.parametrize("line", ["lnit", "--fast", "--quick --release", "--quick installed", "--rest modules"])
+@pytest.mark.parametrize(
+    "line", ["lnit", "--fast", "--quick --release", "--quick installed", "--rest modules", "--full"]
+)
 def test_bad_option_or_suite_gets_one_line(launcher, line):
     done = launcher(f"test {line}")
     assert (done.returncode, done.stdout, done.stderr.count("\n")) == (2, "", 1)

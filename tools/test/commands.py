@@ -103,7 +103,7 @@ def pytest(name: str, folders: list[str], needs: set[str], options: str = "", ke
     keeps_passes |= _is_long(name)
     tags = f"{'long' if _is_long(name) else 'not long'} and not measurement"
     files = " ".join(f"{folder}/test_*.py" for folder in folders)
-    options += " -p kept_passes" * keeps_passes
+    options += " -p kept_passes" * keeps_passes + " -p draw" * _is_long(name)
     command = f"""[ $# -gt 0 ] || set -- {files}
         tools/pytest --verbose -o console_output_style=times --config-file=pytest.ini -m '{tags}' \
             --junit-xml="$REPORTS/pytest.xml" {options} "$@"

@@ -13,11 +13,13 @@ import textwrap
 from pathlib import Path
 from typing import NoReturn
 
+import seed
 import suites
 import tiers
 from runner import Runner, Suite
 
 ROOT = Path(__file__).resolve().parents[2]
+REPORTS = ROOT / "target/test-reports"
 IN_CI = os.environ.get("CI") == "true"
 
 
@@ -35,9 +37,12 @@ def read_options() -> argparse.Namespace:
     mode(
         "--release",
         action="store_true",
-        help="run the long tests that have not passed on this product code; takes hours",
+        help="run a draw of the long tests, without those that have passed on this code; takes about two hours",
     )
     mode("--failed", action="store_true", help="run the tests that failed, and the suites that a run left undone")
+    draw = parser.add_mutually_exclusive_group().add_argument
+    draw("--seed", type=int, metavar="N", help="repeat the draw of long tests for which a run has printed this seed")
+    draw("--full", action="store_true", help="run all tests of the long suites instead of a draw; takes many hours")
     parser.add_argument("--list", action="store_true", help="print the chosen suites with their needs, and run none")
     parser.add_argument("--install", action="store_true", help="install missing Debian packages, as root")
     options = parser.parse_intermixed_args()
@@ -46,6 +51,8 @@ def read_options() -> argparse.Namespace:
             parser.error(f"there is no suite '{name}'")
         if flag := refusing_flag(options, suites.BY_NAME[name]):
             parser.error(f"the suite '{name}' is no part of {flag}")
+    if (options.full or options.seed is not None) and not (options.release or options.failed or options.names):
+        parser.error("--seed and --full need --release, --failed or the name of a suite")
     return options
 
 
@@ -84,7 +91,19 @@ def use_race_detector(runner: Runner, options: argparse.Namespace) -> None:
 
 def resumes(options: argparse.Namespace) -> bool:
     """Whether passes of earlier runs count. They never do in CI."""
-    return not IN_CI and bool(options.failed or (options.release and not options.names))
+    is_plain = not (options.names or options.full) and options.seed is None
+    return not IN_CI and bool(options.failed or (options.release and is_plain))
+
+
+def set_seed(chosen: list[Suite], options: argparse.Namespace) -> list[str]:
+    """The long suites read the variable. Returns the remark that names the seed, if there is one."""
+    os.environ.pop(seed.VARIABLE, None)
+    if options.full or not any(suite.name.startswith("long-") for suite in chosen):
+        return []
+    number = os.environ[seed.VARIABLE] = str(seed.choose(REPORTS, options.seed))
+    remark = f"The long tests are drawn with the seed {number}. To repeat that draw, add --seed {number}."
+    print(remark, flush=True)
+    return [remark]
 
 
 def run(runner: Runner, chosen: list[Suite], options: argparse.Namespace) -> None:
@@ -118,13 +137,13 @@ def left_out() -> list[str]:
     return [
         *textwrap.wrap(f"--quick has left out: {', '.join(tiers.names(tiers.REST))}.", 100, break_on_hyphens=False),
         "To run those, as root on Debian: ./fusebox test --rest --install",
-        "For the long tests, which take hours: ./fusebox test --release --install",
+        "For the long tests, which take about two hours: ./fusebox test --release --install",
     ]
 
 
 def main() -> int:
     options = read_options()
-    runner = Runner(ROOT, ROOT / "target/test-reports", resumes=resumes(options))
+    runner = Runner(ROOT, REPORTS, resumes=resumes(options))
     chosen = [suites.BY_NAME[name] for name in options.names or tiers.names(stages(options))]
     if options.failed and not (chosen := runner.failed_parts(chosen)):
         print("target/test-reports records no failure and no undone suite, so there is nothing to repeat.")
@@ -134,8 +153,11 @@ def main() -> int:
         for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
             if signal.getsignal(number) != signal.SIG_IGN:
                 signal.signal(number, lambda *_: runner.stop())
+        remarks = set_seed(chosen, options)
         run(runner, chosen, options)
-        print(runner.total.summary(left_out() if options.quick and not options.names else []))
+        if options.release and not options.names and not runner.total.failed:
+            seed.forget(REPORTS)
+        print(runner.total.summary(left_out() if options.quick and not options.names else remarks))
     return 1 if runner.total.failed else 0
 
 

@@ -4,6 +4,7 @@ import shlex
 from dataclasses import replace
 
 import product
+import seed
 from commands import JAVA, go, junit, maven, maven_linters, pytest
 from runner import Suite
 
@@ -21,6 +22,9 @@ BUILD_RELEASES = "testing/compat/build --images"
 DOWNLOADS = "tools/launch/build-images; plugin/build; run/build; tools/python-environment; tools/torch-environment"
 BUILD_CLUSTER = "./fusebox cluster build"
 ENVIRONMENTS = "tools/frameworks-packages; tools/vllm-environment; tools/oldest-kubernetes"
+
+# Under --full, the faults are drawn from the tests' default seed.
+FAULT_SEED = f"--seed=${{{seed.VARIABLE}:-1}}"
 
 MODULES = "operator agent core api identity client/java testing/sample testing/cluster/harness"
 SOURCES = "checks checks/chart checks/manual quickstart training/referees measure/jobset measure/rivals"
@@ -138,11 +142,13 @@ _SUITES = [
     then_down(on_new_cluster("long-servers", "controllers/servers", options="--fusebox=with")),
     # Each kind of fault, drain and hiccup comes once or twice. The default numbers make a soak.
     apart(
-        on_new_cluster("long-training", "training", INSTALLED | HISTORY, "--faults=18 --drains=1 --hiccups=1"),
+        on_new_cluster(
+            "long-training", "training", INSTALLED | HISTORY, f"{FAULT_SEED} --faults=18 --drains=1 --hiccups=1"
+        ),
         f"{BUILD_CLUSTER}; {BUILD_RELEASES}; tools/frameworks-packages",
     ),
     apart(
-        on_new_cluster("long-unattended", "unattended", options="--night-faults=7", nodes=11),
+        on_new_cluster("long-unattended", "unattended", options=f"{FAULT_SEED} --night-faults=7", nodes=11),
         f"{BUILD_CLUSTER} --controllers jobset,lws,trainjob,pytorchjob",
     ),
     replacing_cluster(pytest("long-oldest-kubernetes", testing("unattended/oldest"), INSTALLED | {"micromamba"})),
