@@ -168,6 +168,9 @@ class TestEachController:
             since = time.time()
             job.apply(job.sample.objects(python_image.BROKEN, job.fusebox))
             if job.sample.completed:
+                # By default, a job with restarts left is given up only after 55 minutes.
+                if job.fusebox:
+                    job.patch_group(remediation={"maxSecondsWithoutProgress": 60})
                 job.until("the job to fail", lambda: job.owner_is("Failed"), 600)
                 bench.report(job, "a program always fails: the job has failed", time.time() - since)
                 job.until("all pods to end", lambda: all(pod["status"]["phase"] != "Running" for pod in job.pods()))
