@@ -5,6 +5,8 @@ from driver.manifests import GROUP, IMAGE, RUN, TRAINING, job_set, manifest
 
 PLAIN = {GROUP: "training", RUN: "plain"}
 SERVING = {GROUP: "serving", RUN: "plain"}
+# The files that choose the versions of Kubernetes and of the other controllers.
+CONTROLLER_VERSIONS = "testing/cluster/build/go.mod", "testing/cluster/controllers/go.mod"
 IGNORES_DISRUPTIONS = {
     "rules": [{"action": "Ignore", "onPodConditions": [{"type": "DisruptionTarget", "status": "True"}]}]
 }

@@ -6,7 +6,7 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 from driver import ROOT, Job
 from driver.manifests import true_condition
-from shape_manifests import IGNORES_DISRUPTIONS, job, pod, roles
+from shape_manifests import CONTROLLER_VERSIONS, IGNORES_DISRUPTIONS, job, pod, roles
 
 TABLE = ROOT / "lab/world/src/test/resources/controller-cases.csv"
 CASES = {row["name"]: row for row in csv.DictReader(TABLE.read_text(encoding="utf-8").splitlines())}
@@ -72,6 +72,7 @@ def outcomes(installed):
 
 
 @pytest.mark.long
+@pytest.mark.when_changed(str(TABLE.relative_to(ROOT)), *CONTROLLER_VERSIONS)
 class TestControllerModel:
     @pytest.mark.parametrize("name", CASES)
     def test_real_controller_counts_pods_and_restarts_as_the_model_does(self, outcomes, name):

@@ -64,6 +64,7 @@ def test_job_runs_on_while_all_its_agents_are_killed_three_times_and_stopped(ben
 
 @pytest.mark.long
 @pytest.mark.timeout(3600)
+@pytest.mark.rotating("waits of ten minutes")
 def test_workloads_get_through_an_outage_of_the_operator_nearly_as_without_fusebox(bench, torch_environment):
     bench.cluster.add_controllers("jobset", "lws")
     sides = True, False

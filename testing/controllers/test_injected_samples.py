@@ -49,6 +49,7 @@ def file_of(sample, folder):
 
 
 @pytest.mark.parametrize("sample", WORKLOADS)
+@pytest.mark.rotating(cases=3)
 def test_pods_start_and_form_their_group_and_a_second_inject_changes_nothing(job, kubectl_fusebox, sample, tmp_path):
     inject = [str(kubectl_fusebox), "inject", "-n", job.namespace, "-f"]
     injected = job.cluster.output(*inject, str(file_of(sample, tmp_path)))

@@ -65,6 +65,7 @@ def submit(job, queue, labels, count_agent=pod_requests):
 
 
 @pytest.mark.parametrize("count_agent", [pod_requests, sidecar_in_template])
+@pytest.mark.rotating
 def test_kueue_counts_the_agent_and_its_preemption_is_no_incident(count_agent, bench, queue):
     job, urgent = bench.job("jobset"), bench.job("jobset", fusebox=False)
     bench.report(job, "Kueue admits: all run", job.until_running(submit(job, queue, {}, count_agent)))

@@ -41,6 +41,7 @@ class TestLostNode:
         bench.each(jobs, after_loss)
 
     @pytest.mark.long
+    @pytest.mark.rotating("under controllers", cases=2)
     def test_eviction_alone_leaves_the_group_stalled_with_advice_and_an_alert(self, bench, jobs, promtool):
         def after_loss(job):
             stalled = job.until("the condition Stalled", lambda: job.group_is("Stalled"))
@@ -62,6 +63,7 @@ class TestLostNode:
     @pytest.mark.long
     @pytest.mark.timeout(3600)
     @pytest.mark.parametrize("fault", ["cut", "freeze"])
+    @pytest.mark.rotating
     def test_node_that_comes_back_ends_its_old_commands_and_the_weights_stay_right(
         self, fault, bench, torch_environment
     ):

@@ -4,6 +4,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 from driver import Job
+from shape_manifests import CONTROLLER_VERSIONS
 from shapes import SHAPES, SLOW
 
 SHORT = {
@@ -16,28 +17,47 @@ SHORT = {
 }
 # All agents share one machine. The slow shapes mostly wait, so they do not count.
 AT_ONCE = 6
+SOURCES = [f"testing/controllers/{name}.py" for name in ("shape", "shapes", "shape_manifests")]
+
+
+def marks_of(name: str, fusebox: bool) -> list[pytest.MarkDecorator]:
+    if name in SHORT:
+        return []
+    if name in SLOW:
+        choice = pytest.mark.rotating("waits of ten minutes") if fusebox else pytest.mark.only_in_full
+    elif fusebox:
+        workload = SHAPES[name].workload
+        choice = pytest.mark.rotating(f"shapes of {workload['apiVersion']} {workload['kind']}", cases=2)
+    else:
+        choice = pytest.mark.when_changed(*SOURCES, *CONTROLLER_VERSIONS)
+    return [pytest.mark.long, choice]
 
 
 @pytest.fixture(scope="class")
 def runs(request, installed, injection):
-    """Runs the selected shapes side by side. Each has a future without the labels, and one with them."""
+    """Runs the selected shapes side by side. Returns a future for each name and side."""
 
     def run(name, fusebox):
         with Job(installed, name.lower().replace(" ", "-")[:40].strip("-"), fusebox=fusebox) as job:
             return SHAPES[name].run(job)
 
-    names = [item.callspec.params["name"] for item in request.session.items if item.cls is request.cls]
-    if controllers := {SHAPES[name].controller for name in names} - {""}:
+    chosen = [item.callspec.params for item in request.session.items if item.cls is request.cls]
+    cases = [(each["name"], each["fusebox"]) for each in chosen]
+    if controllers := {SHAPES[name].controller for name, _ in cases} - {""}:
         installed.add_controllers(*controllers)
-    with ThreadPoolExecutor(AT_ONCE + 2 * len(SLOW.keys() & names)) as pool:
-        yield {name: [pool.submit(run, name, fusebox) for fusebox in (False, True)] for name in names}
+    with ThreadPoolExecutor(AT_ONCE + sum(name in SLOW for name, _ in cases)) as pool:
+        yield {case: pool.submit(run, *case) for case in cases}
     installed.restore_nodes()
 
 
 class TestShapes:
     @pytest.mark.parametrize(
-        "name", [pytest.param(name, marks=[] if name in SHORT else pytest.mark.long) for name in SHAPES]
+        ("name", "fusebox"),
+        [
+            pytest.param(name, fusebox, marks=marks_of(name, fusebox), id=f"{name}-{side}")
+            for name in SHAPES
+            for side, fusebox in (("without", False), ("with", True))
+        ],
     )
-    def test_workload_does_what_its_shape_says_with_and_without_the_labels(self, runs, name, report):
-        without, labelled = (future.result() for future in runs[name])
-        report(f"| {name} | {without} | {labelled} |")
+    def test_workload_does_what_its_shape_says_with_and_without_the_labels(self, runs, name, fusebox, report):
+        report(f"| {name} | {'with' if fusebox else 'without'} the labels | {runs[name, fusebox].result()} |")

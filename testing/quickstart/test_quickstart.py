@@ -85,6 +85,7 @@ def test_readme_shows_only_commands_outputs_and_manifests_of_the_quickstart():
 
 
 @pytest.mark.timeout(5400)
+@pytest.mark.rotating("routes")
 def test_reader_sees_a_pod_restarted_and_a_node_cordoned_on_kind(checkout, environment, bounds_time, report):
     subprocess.run([checkout / "testing/quickstart/on-kind"], env=environment, check=True)
     # The build ends when it writes the plugin.
@@ -97,6 +98,7 @@ def test_reader_sees_a_pod_restarted_and_a_node_cordoned_on_kind(checkout, envir
 
 @pytest.mark.long
 @pytest.mark.timeout(5400)
+@pytest.mark.rotating("routes")
 def test_reader_sees_a_pod_restarted_with_a_registry_on_the_oldest_kubernetes(checkout, environment, registry):
     page = checkout.parent / "quickstart.md"
     page.write_text(QUICKSTART.read_text(encoding="utf-8").replace("registry.example", registry), encoding="utf-8")

@@ -32,6 +32,7 @@ def job(torch_environment, job, pytestconfig):
 @pytest.mark.long
 @pytest.mark.timeout(0)  # The number of drains is an option, and each wait has its own deadline.
 @pytest.mark.parametrize("program", PROGRAMS)
+@pytest.mark.rotating
 def test_drained_job_resumes_from_a_save_after_the_signal_and_never_ends_early(
     program: str, job: DrainedJob, report: Callable[[str], None], pytestconfig: pytest.Config
 ) -> None:

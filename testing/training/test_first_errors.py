@@ -10,6 +10,7 @@ from running_job import SOURCES
 
 
 @pytest.mark.long
+@pytest.mark.rotating("first errors")
 def test_script_that_loses_the_exit_code_restarts_with_the_ranks_own_error(job, injection, torch_environment):
     script = "torchrun --nproc-per-node=$RANKS $PROGRAM; echo finished"
     workload = batch_job("train", 2, "", TRAINING, backoffLimit=1)

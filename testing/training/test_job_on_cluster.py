@@ -35,6 +35,7 @@ def test_job_keeps_its_weights_after_hiccups_a_killed_rank_and_a_deleted_pod_tha
 @pytest.mark.long
 @pytest.mark.timeout(0)  # The number of faults is an option, and each wait has its own deadline.
 @pytest.mark.parametrize("start", ["cold", "warm"])
+@pytest.mark.rotating
 def test_job_keeps_its_weights_through_random_faults(start, cluster_job, report, pytestconfig):
     seed, count, warm = pytestconfig.getoption("seed"), pytestconfig.getoption("faults"), start == "warm"
     report(f"--seed {seed} --faults {count}; the logs are in {cluster_job.folder}")

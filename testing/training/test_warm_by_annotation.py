@@ -15,6 +15,7 @@ COMMANDS = {"torchrun": TORCHRUN, "script": ["sh", "-c", 'set -e; "$@"; echo fin
 
 @pytest.mark.long
 @pytest.mark.parametrize("command", COMMANDS)
+@pytest.mark.rotating("first errors")
 def test_all_ranks_restart_warm_and_keep_their_saves_and_the_first_error(command, job, injection, torch_environment):
     workload = batch_job("train", 2, "", TRAINING, backoffLimit=1)
     template = workload["spec"]["template"]

@@ -53,6 +53,8 @@ TWENTY = [
     (Fault.CRASH, 2),
     (Fault.KILLED_CONTAINER, 0),
 ]
+# Each kind of those comes once, but the eviction three times.
+EACH_KIND = [*TWENTY[:9], (Fault.KILLED_CONTAINER, 0)]
 # The bad node costs its rank an eviction too, so a Job's own back-off would grow from 20 s to 80 s in these three.
 SEVEN = [Fault.BAD_NODE, *[Fault.EVICTION] * 3, Fault.FROZEN_POD, Fault.KILLED_POD, Fault.LOST_NODE]
 

@@ -115,6 +115,7 @@ class TestHangs:
             assert blocked_rank(job, bed.report, polling_ranks=4000) <= 130 + GRACE_SECONDS
 
     @pytest.mark.long
+    @pytest.mark.rotating("unattended jobs")
     def test_jobs_train_again_and_their_lost_time_matches_their_logs(self, bed, torch_environment, pytestconfig):
         def run(number, name):
             time.sleep(20 * number)  # The jobs do not import PyTorch at once.

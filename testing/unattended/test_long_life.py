@@ -8,7 +8,7 @@ import pytest
 from driver import node_marks, until
 from driver.host import send
 from driver.node_marks import AVOIDED, MARK, RECORD, TAINT
-from mixed_faults import TWENTY, MixedFaults
+from mixed_faults import EACH_KIND, TWENTY, MixedFaults
 from testbed import nodes
 from unattended_job import jobset_restarts
 from workloads import Workload
@@ -41,14 +41,19 @@ def until_avoided(bed, node, hours):
 @pytest.mark.long
 @pytest.mark.timeout(0)  # The first case builds the controller, and each wait has its own deadline.
 class TestLongLife:
-    def test_job_gets_through_twenty_mixed_faults_in_a_row(self, bed):
+    @pytest.mark.parametrize(
+        "plan",
+        [pytest.param(EACH_KIND, id="each-kind"), pytest.param(TWENTY, id="twenty", marks=pytest.mark.only_in_full)],
+    )
+    def test_job_gets_through_mixed_faults_in_a_row(self, bed, plan):
         spares = nodes(5, 6, 7)
-        with bed.running("twenty", Workload("JobSet", FIRST, spares, reports_steps=True)) as (job,):
+        with bed.running("mixed", Workload("JobSet", FIRST, spares, reports_steps=True)) as (job,):
             run = MixedFaults(bed, job, FIRST + spares, STEPS)
-            for fault, rank in TWENTY:
+            for fault, rank in plan:
                 run.survive(fault, rank)
             run.assert_nothing_wore_out()
 
+    @pytest.mark.rotating("unattended jobs")
     def test_second_bad_node_is_left_for_a_sound_one_and_not_for_the_released_first(self, bed):
         """The job prefers the first bad node, which is still broken, to both spares."""
         spares = nodes(5, 6)
@@ -73,6 +78,7 @@ class TestLongLife:
             assert "RefusedPod" in bed.record("node4")
             assert jobset_restarts(job.driver) <= 2
 
+    @pytest.mark.rotating("unattended jobs")
     def test_crash_is_recorded_without_a_taint_and_counts_no_more_when_a_person_has_removed_the_record(self, bed):
         with bed.running("record", Workload("JobSet", FIRST, nodes(5), reports_steps=True)) as (job,):
             for _ in range(2):
@@ -93,6 +99,7 @@ class TestLongLife:
             assert (job.removed_pods(), bed.ever_tainted(job)) == ([], set())
             assert (bed.record("node2"), bed.record("node3")) == ([], [])
 
+    @pytest.mark.rotating("unattended jobs")
     def test_avoided_node_is_the_last_choice_and_is_left_at_its_first_failure_until_a_person_clears_it(self, bed):
         def node_after_eviction_from(node):
             job.until_steps(STEPS)
@@ -123,6 +130,7 @@ class TestLongLife:
             assert (bed.effects("node4"), jobset_restarts(job.driver)) == ([], 0)
 
     @pytest.mark.parametrize("place", ["rank-1", "everywhere"])
+    @pytest.mark.rotating
     def test_bug_ends_the_job_long_before_its_restarts_are_spent_and_leaves_no_node_closed(self, bed, place):
         workload = Workload("JobSet", FIRST, nodes(5, 6, 7), max_seconds_without_progress=60)
         with bed.running("bug", workload) as (job,), faults.defect(bed, job, place) as began:

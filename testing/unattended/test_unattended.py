@@ -116,6 +116,7 @@ class TestUnattended:
         assert not failures, "\n".join(failures)
 
     @pytest.mark.parametrize("seconds", [90, pytest.param(300, marks=pytest.mark.measurement)])
+    @pytest.mark.rotating("unattended jobs")
     def test_outage_of_api_server_or_operator_leaves_the_job_alone(self, bed, seconds):
         """After each outage, the job is watched beyond the minute in which the leader repairs nothing."""
         with bed.running("outage", Workload("JobSet", FIRST, SPARES)) as (job,):

@@ -81,6 +81,7 @@ def test_check_finds_an_autoscaler_in_the_cluster_whose_target_the_agent_shifts(
 
 
 @pytest.mark.long
+@pytest.mark.rotating("set-ups", cases=3)
 class TestFaultySetUps:
     def test_namespace_without_injection_is_found_and_inject_helps(self, installed: Cluster, request):
         def delete():
@@ -180,6 +181,7 @@ class TestFaultySetUps:
 
 
 @pytest.mark.long
+@pytest.mark.rotating("set-ups", cases=3)
 def test_unattended_without_the_grant_is_found_and_the_grant_helps(empty_cluster, cluster, job: Job):
     cluster.install(ONE_OPERATOR)
     job.apply([setup("unattended-without-grant")])
@@ -189,6 +191,7 @@ def test_unattended_without_the_grant_is_found_and_the_grant_helps(empty_cluster
 
 
 @pytest.mark.long
+@pytest.mark.rotating("set-ups", cases=3)
 def test_unattended_job_is_promised_no_restart_without_probes_and_no_pod_against_a_budget(
     empty_cluster, cluster, job: Job
 ):

@@ -62,6 +62,7 @@ def test_prometheus_reads_the_metrics_as_the_service_monitor_says_but_not_withou
 
 
 @pytest.mark.long
+@pytest.mark.rotating("set-ups", cases=3)
 def test_agents_in_plain_text_are_refused_and_named_until_their_workload_gets_the_agent_again(job: Job) -> None:
     snippet = job.cluster.get(SYSTEM, "configmap/fusebox-sidecar")["data"]["sidecar.yaml"]
     plain = yaml.safe_load(snippet)["spec"]["template"]["spec"]

@@ -9,7 +9,7 @@ from admission import APP, PREFIX, agent
 from driver import until
 from driver.api import RefusedError
 from driver.cluster import SYSTEM, TIMEOUT
-from driver.fixtures import PULL_SECRET, with_and_without_fusebox
+from driver.fixtures import PULL_SECRET
 from driver.manifests import (
     FUSEBOX_RUN,
     IMAGE,
@@ -187,7 +187,20 @@ def test_status_names_a_failed_pod_that_uses_fusebox_run_but_got_no_agent(job):
 
 
 @pytest.mark.long
-@with_and_without_fusebox
+@pytest.mark.parametrize(
+    "job",
+    [
+        pytest.param(True, id="with", marks=pytest.mark.rotating(cases=6)),
+        pytest.param(
+            False,
+            id="without",
+            marks=pytest.mark.when_changed(
+                "testing/checks/installed/pod-templates.yaml", "testing/checks/installed/pod-policies.yaml"
+            ),
+        ),
+    ],
+    indirect=True,
+)
 @pytest.mark.parametrize("name", [name for name in TEMPLATES if TEMPLATES[name].get("runs", True)])
 def test_pod_template_becomes_ready(job, name):
     gpu = '--patch={"status": {"capacity": {"nvidia.com/gpu": "1"}}}'

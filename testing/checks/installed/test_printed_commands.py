@@ -12,7 +12,11 @@ from driver.node_marks import MARK, RECORD
 from driver.waiting import WAIT_SECONDS
 from printed_page import Page, until_prints
 
-pytestmark = [pytest.mark.long, pytest.mark.usefixtures("empty_cluster")]
+pytestmark = [
+    pytest.mark.long,
+    pytest.mark.rotating("printed commands", cases=3),
+    pytest.mark.usefixtures("empty_cluster"),
+]
 
 OTHER_WAYS = "docs/reference/other-ways.md"
 SNIPPET = "kubectl -n fusebox-system get configmap"

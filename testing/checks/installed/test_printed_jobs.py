@@ -4,7 +4,7 @@ import pytest
 import yaml
 from printed_page import Page, until_prints
 
-pytestmark = pytest.mark.long
+pytestmark = [pytest.mark.long, pytest.mark.rotating("printed jobs")]
 
 RANK = "-l job-name=train,batch.kubernetes.io/job-completion-index="
 LOG = f"kubectl -n ml logs {RANK}0 -c train --tail=-1"

@@ -69,6 +69,7 @@ def test_job_without_the_grant_behaves_as_training_and_is_told_what_defeats_it(j
 
 
 @pytest.mark.long
+@pytest.mark.rotating("set-ups", cases=3)
 def test_grant_and_its_withdrawal_reach_an_existing_group(empty_cluster: Cluster, cluster: Cluster, job: Job) -> None:
     def may_delete_pods(namespace: str) -> bool:
         return cluster.run("kubectl", "auth", "can-i", "delete", "pods", AS_OPERATOR, "-n", namespace).returncode == 0

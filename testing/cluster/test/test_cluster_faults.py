@@ -13,6 +13,8 @@ from driver.host import in_node
 from driver.waiting import WAIT_SECONDS
 from open_connection import OpenConnection
 
+pytestmark = pytest.mark.rotating("faults of the cluster", cases=4)
+
 API_SERVER = ("198.18.0.1", 6443)
 KUBELET_OF_NODE1 = ("198.18.0.11", 10250)
 

@@ -13,6 +13,8 @@ from embedded import network, processes
 from embedded.layout import BRIDGE, BRIDGE_HARDWARE_ADDRESS, RECORD, STATE
 from host_snapshot import Snapshot
 
+pytestmark = pytest.mark.when_changed("testing/cluster/embedded", "testing/cluster/build")
+
 STAGES_OF_UP = {
     "state folder made": STATE.exists,
     "bridge made": Path("/sys/class/net", BRIDGE).exists,

@@ -124,6 +124,7 @@ class TestStandIn:
 @pytest.mark.long
 @pytest.mark.timeout(5400)
 class TestVllm:
+    @pytest.mark.rotating("servers")
     def test_sample_serves_again_after_each_fault(self, vllm, bench, tmp_path, pytestconfig):
         names = {"with": ["first label"], "without": ["no label"], "both": ["first label", "no label"]}
         servers = {}
@@ -156,6 +157,7 @@ class TestVllm:
         assert under_way.result()
         bench.report(job, "both labels, update: the request has finished", time.time() - since)
 
+    @pytest.mark.rotating("servers")
     def test_idle_or_briefly_slow_server_causes_no_report_alert_or_restart(self, vllm, bench, tmp_path, promtool):
         servers = {}
         for name in "first label", "both labels":

@@ -106,6 +106,7 @@ class TestServing:
         assert not bounds_time or seconds <= LEAVES_WITHIN_SECONDS["cut"]
 
     @pytest.mark.long
+    @pytest.mark.rotating("servers")
     def test_workloads_that_would_deadlock_start_and_an_event_says_why(self, bench):
         bench.cluster.add_controllers("lws")
         job = bench.job("lws")

@@ -7,7 +7,17 @@ from etcd_store import MEMBERS, store
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("profile", ["", "training", "serving"], ids=lambda name: name or "without")
+@pytest.mark.parametrize(
+    "profile",
+    [
+        pytest.param(
+            "",
+            id="without",
+            marks=pytest.mark.when_changed("testing/controllers/etcd_store.py", "testing/cluster/build/go.mod"),
+        ),
+        *(pytest.param(name, marks=pytest.mark.rotating("servers")) for name in ("training", "serving")),
+    ],
+)
 def test_etcd_keeps_two_endpoints_through_a_rolling_restart_a_drain_and_a_kill(job, injection, profile, report):
     slices = job.watch("discovery.k8s.io/v1", "endpointslices", "kubernetes.io/service-name=clients")
 

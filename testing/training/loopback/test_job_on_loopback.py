@@ -7,7 +7,7 @@ import checker
 import pytest
 from running_job import SOURCES, under_torchrun
 
-pytestmark = [pytest.mark.long, pytest.mark.timeout(3600)]
+pytestmark = [pytest.mark.long, pytest.mark.rotating("minutes on loopback"), pytest.mark.timeout(3600)]
 BURNS = 20
 
 

@@ -53,6 +53,7 @@ def test_agents_give_the_remedy_for_a_script_that_replaces_pythonpath(watched):
 
 @pytest.mark.parametrize("rendezvous", RENDEZVOUS)
 @pytest.mark.parametrize("case", HANGS)
+@pytest.mark.rotating(each="case rendezvous")
 def test_hang_burns_the_fuse_within_the_bound(watched, case, rendezvous, bounds_time, report):
     bound = LIMIT_SECONDS + 5 if bounds_time else 300
     watched.start("standstills", case, rendezvous)
@@ -65,6 +66,7 @@ def test_hang_burns_the_fuse_within_the_bound(watched, case, rendezvous, bounds_
 @pytest.mark.long
 @pytest.mark.parametrize("rendezvous", RENDEZVOUS)
 @pytest.mark.parametrize("case", [*WORK, *DECLARED])
+@pytest.mark.rotating(cases=4, each="rendezvous")
 def test_pause_that_works_or_is_declared_burns_nothing(watched, case, rendezvous):
     watched.start("standstills", case, rendezvous)
     assert not watched.await_burn()
@@ -73,6 +75,7 @@ def test_pause_that_works_or_is_declared_burns_nothing(watched, case, rendezvous
 
 @pytest.mark.long
 @pytest.mark.parametrize("framework, last_rank", [("fsdp", 1), ("deepspeed", 1), ("lightning", 3)])
+@pytest.mark.rotating("minutes on loopback")
 def test_labelled_framework_survives_a_crash_and_a_hang(frameworks, watched, framework, last_rank, report):
     script = f"exec python3 $PROGRAMS/crash_and_hang.py {framework}"
     watched.run(script, path=frameworks, FUSEBOX_RUN_OPTIONS="--fail-with-rank", DS_ACCELERATOR="cpu")
@@ -88,6 +91,7 @@ def test_labelled_framework_survives_a_crash_and_a_hang(frameworks, watched, fra
 
 @pytest.mark.long
 @pytest.mark.parametrize("framework", ["transformers", "lightning"])
+@pytest.mark.rotating("minutes on loopback")
 def test_long_work_of_a_framework_burns_nothing_beside_busy_neighbours(frameworks, watched, framework, report):
     watched.start(f"long_work_{framework}", "", path=frameworks)
     assert not watched.await_burn(0)
@@ -104,6 +108,7 @@ def test_long_work_of_a_framework_burns_nothing_beside_busy_neighbours(framework
 
 
 @pytest.mark.long
+@pytest.mark.rotating("minutes on loopback")
 def test_silent_pause_of_five_limits_at_each_checkpoint_costs_at_most_three_restarts(watched, report):
     watched.start("standstills", "silent", PAUSE_SECONDS=5 * LIMIT_SECONDS, PAUSES=3)
     while cause := watched.await_burn():

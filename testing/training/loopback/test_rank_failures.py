@@ -84,6 +84,7 @@ def row(launcher, fault, notified, restarted):
 
 
 @pytest.mark.parametrize("launcher", LAUNCHERS)
+@pytest.mark.rotating("launchers", cases=2)
 def test_failure_of_one_of_four_ranks_is_named_and_restarts_all(
     launcher, local, agent_home, fusebox_run, torch_environment, launchers, report, bounds_time
 ):
@@ -113,6 +114,7 @@ def test_failure_of_one_of_four_ranks_is_named_and_restarts_all(
 
 @pytest.mark.long
 @pytest.mark.parametrize("way", HEALTHY_ENDS)
+@pytest.mark.rotating("healthy ends", cases=4)
 def test_healthy_end_burns_nothing_in_two_stages_of_a_script(way, local, agent_home, fusebox_run, torch_environment):
     # A shell reaps its child at once, so the second stage leaves less evidence than the first.
     script = f"torchrun --nproc-per-node=1 $PROGRAM {way}; MASTER_PORT=$PORT python3 $PROGRAM {way}; echo finished"
@@ -127,6 +129,7 @@ def test_healthy_end_burns_nothing_in_two_stages_of_a_script(way, local, agent_h
 
 @pytest.mark.long
 @pytest.mark.parametrize("launch", OWN_LAUNCHES)
+@pytest.mark.rotating("healthy ends", cases=4)
 def test_healthy_end_burns_nothing_under_a_launcher_that_spawns_or_restarts(
     launch, local, agent_home, fusebox_run, torch_environment
 ):
@@ -138,6 +141,7 @@ def test_healthy_end_burns_nothing_under_a_launcher_that_spawns_or_restarts(
 
 @pytest.mark.long
 @pytest.mark.parametrize("launcher", ["torchrun --standalone --nproc-per-node=2", "python3"], ids=["torchrun", "spawn"])
+@pytest.mark.rotating
 def test_rank_that_raises_writes_its_traceback_and_its_checkpoint_after_the_burn(
     launcher, local, agent_home, fusebox_run, torch_environment
 ):
@@ -148,6 +152,7 @@ def test_rank_that_raises_writes_its_traceback_and_its_checkpoint_after_the_burn
     assert "the checkpoint is saved" in run.output().partition("the command has failed")[2]
 
 
+@pytest.mark.rotating("launchers", cases=2)
 def test_jax_sample_resumes_after_a_kill_and_an_exception(
     local, agent_home, fusebox_run, torch_environment, launchers, report, bounds_time
 ):

@@ -65,6 +65,7 @@ def kill_and_begin_epoch(local, pid):
         pytest.param("python3", "shards", 1, 2, id="shards-need-the-lost-rank"),
     ],
 )
+@pytest.mark.rotating(each="resumed_step")
 def test_job_resumes_from_the_interrupted_save_only_if_the_survivors_can_finish_it(
     launcher, framework, victim, resumed_step, local, start_pair, fusebox_run, pytestconfig
 ):

@@ -131,6 +131,7 @@ def test_program_in_each_form_observes_exactly_the_differences_that_the_manual_l
 @pytest.mark.long
 @pytest.mark.parametrize("form", FORMS)
 @pytest.mark.parametrize("launcher", ["none", "torchrun", "mpirun"])
+@pytest.mark.rotating(each="launcher form")
 def test_program_with_pytorch_observes_only_differences_that_the_manual_lists(
     observers, root, torch_environment, launcher, form
 ):
