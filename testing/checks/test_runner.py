@@ -136,12 +136,13 @@ def test_only_a_failure_before_the_cluster_keeps_later_suites_from_running(runne
         ("long-servers", 1, 1),
         ("long-servers", 2, 1),
         ("long-servers", 4, 2),
-        ("long-upgrade", 2, 2),
-        ("long-upgrade", 8, 3),
+        ("long-upgrade", 2, 3),
         ("operator", 1, 3),
     ],
 )
-def test_only_the_release_limits_the_suites_side_by_side_to_the_cores(runner, tmp_path, suite, cores, most):
+def test_only_the_last_stage_of_the_release_limits_the_suites_side_by_side_to_the_cores(
+    runner, tmp_path, suite, cores, most
+):
     (stage,) = (each for each in tiers.REST + tiers.RELEASE if suite in tiers.names([each]))
     # The first suites end only when `most` have started. Each suite counts those that run beside it.
     command = f"""

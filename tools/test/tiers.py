@@ -40,18 +40,18 @@ REST = [
 RELEASE = [
     # A build beside the tests would starve their agents, and one of the cluster holds the lock that each fault needs.
     Stage(["build-images build-releases downloads", "build-controllers"], is_gate=True),
+    # One lane mostly waits at any time: first long-end-to-end, and then long-upgrade. The suites that compute most come
+    # one after the other: long-loopback, long-training, and the build of long-quickstart.
     Stage(
         [
-            "long-upgrade long-fusebox-run long-cgroup-v2 long-loopback long-clients long-modules",
-            "long-training long-controllers",
-            "embedded-cluster long-embedded-cluster long-oldest-kubernetes long-end-to-end long-quickstart"
-            " long-installed long-browser",
-            "long-seeds",
-        ],
-        cores_per_suite=1,
+            "long-loopback long-fusebox-run long-cgroup-v2 long-clients long-upgrade long-modules",
+            "long-controllers long-training",
+            "long-end-to-end long-installed embedded-cluster long-embedded-cluster long-oldest-kubernetes"
+            " long-quickstart long-browser",
+        ]
     ),
-    # Eleven nodes with their jobs, and servers with short timeouts, starve on two cores beside any other suite.
-    Stage(["long-unattended", "long-servers"], cores_per_suite=2),
+    # Eleven nodes with their jobs, and servers with short timeouts, starve on two cores beside any busy suite.
+    Stage(["long-unattended", "long-servers", "long-seeds"], cores_per_suite=2),
 ]
 
 
