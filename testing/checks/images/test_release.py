@@ -95,6 +95,17 @@ def test_krew_manifest_names_an_archive_with_the_plugin_and_all_its_licences(rel
     assert [module for module in modules if module not in notices] == []
 
 
+def test_plugin_of_the_archive_injects_the_agent_and_checks_a_manifest_outside_the_checkout(
+    release, root, version, tmp_path
+):
+    run("tar", "-xzf", release / f"kubectl-fusebox-{version}-linux-{ARCHITECTURE}.tar.gz", "-C", tmp_path)
+    plugin, sample = tmp_path / "kubectl-fusebox", (root / "deploy/samples/service.yaml").read_text()
+    alone = {"cwd": tmp_path, "env": os.environ | {"KUBECONFIG": str(tmp_path / "none")}}
+    injected = run(plugin, "inject", "--offline", "-f", "-", input=sample, **alone).stdout
+    assert f"fusebox/agent:{version}" in injected
+    run(plugin, "check", "-f", "-", input=injected, **alone)
+
+
 def test_fusebox_run_with_members_gives_two_hosts_their_ranks_through_the_released_agent(release, agent_program, local):
     hosts = ["127.0.0.2", "127.0.0.3"]
     job = [release / f"fusebox-run-linux-{ARCHITECTURE}", "--members", ",".join(hosts)]
