@@ -16,7 +16,6 @@ STEP_SECONDS = 0.2
 @pytest.mark.timeout(3600)
 @pytest.mark.parametrize("hung", ["today", "released"])
 @pytest.mark.parametrize("coordinator", ["today", "released"])
-@pytest.mark.rotating(each="coordinator hung")
 def test_agents_of_both_versions_name_the_hung_member_in_the_burn(agent_home, local, coordinator, hung):
     homes = {"released": Path(tool("testing/compat/build"), "agent/target/fusebox-agent"), "today": agent_home}
     # The member with the lowest id coordinates.
