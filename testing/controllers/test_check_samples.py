@@ -24,7 +24,7 @@ def assert_no_complaint(job, workload):
 @pytest.mark.long
 @pytest.mark.timeout(3600)  # The first run on a machine builds the controllers.
 @pytest.mark.usefixtures("injection", "sample_images")
-@pytest.mark.rotating("under controllers", cases=2)
+@pytest.mark.rotating("under controllers")
 def test_check_finds_no_problem_in_a_running_sample_by_any_of_its_names(empty_cluster, cluster, job_folder, report):
     cluster.add_controllers(*SAMPLES)
     cluster.install(ONE_OPERATOR, cluster.reserve_unattended(jobs=len(SAMPLES)))

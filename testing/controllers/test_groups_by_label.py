@@ -32,7 +32,7 @@ def printed(job):
 
 
 @pytest.mark.long
-@pytest.mark.rotating("under controllers", cases=2)
+@pytest.mark.rotating("under controllers")
 class TestGroupsByLabel:
     def test_each_sample_gets_one_group_and_its_controllers_ranks(self, bench, jobs):
         def scenario(job):

@@ -6,7 +6,7 @@ from driver.manifests import pod_specs
 
 
 @pytest.mark.long
-@pytest.mark.rotating("under controllers", cases=2)
+@pytest.mark.rotating("under controllers")
 def test_hang_check_prints_three_right_names_and_a_restart_in_each_pod_and_completes(job, torch_environment, report):
     objects = job.cluster.read("deploy/samples/hang-check.yaml")
     (spec,) = pod_specs(objects)

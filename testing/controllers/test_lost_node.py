@@ -41,7 +41,7 @@ class TestLostNode:
         bench.each(jobs, after_loss)
 
     @pytest.mark.long
-    @pytest.mark.rotating("under controllers", cases=2)
+    @pytest.mark.rotating("under controllers")
     def test_eviction_alone_leaves_the_group_stalled_with_advice_and_an_alert(self, bench, jobs, promtool):
         def after_loss(job):
             stalled = job.until("the condition Stalled", lambda: job.group_is("Stalled"))

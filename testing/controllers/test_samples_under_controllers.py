@@ -139,13 +139,13 @@ class TestShortForm:
         bench.each(jobs, scenario)
 
     @pytest.mark.long
-    @pytest.mark.rotating("under controllers", cases=2)
+    @pytest.mark.rotating("under controllers")
     def test_hung_rank_of_a_jobset_is_named_in_kubectl_describe_and_in_every_log(self, bench, torch_environment):
         bench.cluster.add_controllers("jobset")
         hung_rank.check_report_under_jobset(bench, torch_environment)
 
     @pytest.mark.long
-    @pytest.mark.rotating("under controllers", cases=2)
+    @pytest.mark.rotating("under controllers")
     def test_labelled_namespace_groups_only_the_job_whose_pods_run_together(self, bench):
         job = bench.job("jobset")
         mixed_namespace.run(bench, job, "training", ["web", "single", "pair"])
@@ -165,7 +165,7 @@ class TestEachController:
             SCENARIOS[name](bench, watched + compared)
             bench.remove(compared)
 
-    @pytest.mark.rotating("under controllers", cases=2)
+    @pytest.mark.rotating("under controllers")
     def test_program_that_always_fails_ends_the_job_or_has_its_replica_recreated(self, bench, jobs):
         def scenario(job):
             since = time.time()

@@ -41,8 +41,8 @@ RELEASE = [
     # A build beside the tests would starve their agents, and one of the cluster holds the lock that each fault needs.
     Stage(["build-images build-releases downloads", "build-controllers"], is_gate=True),
     # One lane mostly waits at any time: first long-end-to-end, and then long-upgrade. The suites that compute most come
-    # one after the other: long-loopback, long-training, and the build of long-quickstart. long-clients uses Chromium, so
-    # it runs while the machine's cluster stays up.
+    # one after the other: long-loopback, long-training, and the build of long-quickstart. long-clients uses Chromium,
+    # so it runs while the machine's cluster stays up.
     Stage(
         [
             "long-clients long-loopback long-fusebox-run long-cgroup-v2 long-upgrade long-modules",

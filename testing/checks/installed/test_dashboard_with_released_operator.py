@@ -18,6 +18,7 @@ def job(cluster, empty_cluster):
 
 @pytest.mark.long
 @pytest.mark.timeout(7200)
+@pytest.mark.rotating("set-ups", cases=3)
 def test_page_names_the_failed_pod_under_the_released_operator_and_after_its_upgrade(
     cluster, job, kubectl_fusebox, page
 ):

@@ -8,6 +8,7 @@ pytestmark = [pytest.mark.long, pytest.mark.usefixtures("injection")]
 
 
 @with_and_without_fusebox
+@pytest.mark.rotating("set-ups", cases=3)
 def test_peer_of_a_killed_pod_starts_again_only_with_fusebox(job):
     job.apply([pair_of("StatefulSet", "set", f"echo working; {STAY}", TRAINING, podManagementPolicy="Parallel")])
     job.until("both programs", lambda: len(job.logs.lines("working")) == 2)

@@ -94,6 +94,7 @@ class TestDefaultInstallation:
 
 
 @pytest.mark.usefixtures("sample")
+@pytest.mark.rotating("set-ups", cases=3)
 def test_group_keeps_its_epoch_through_upgrades_and_a_reinstallation(cluster):
     def epoch_once_intact():
         cluster.kubectl(DEMO, "wait", "fgrp/trainer", "--for=condition=FuseIntact", TIMEOUT)

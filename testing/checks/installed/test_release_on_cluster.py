@@ -26,6 +26,7 @@ def test_chart_archive_installs_becomes_ready_and_passes_the_plugins_check(insta
     assert "operator" in cluster.kubectl("fusebox", "check")
 
 
+@pytest.mark.rotating("set-ups", cases=3)
 def test_operator_is_not_pulled_by_default_when_the_node_lacks_its_image(install_chart, cluster):
     install_chart("--set=image.tag=absent")
     reason = [SYSTEM, "get", "pods", "-o=jsonpath={..waiting.reason}"]
@@ -33,6 +34,7 @@ def test_operator_is_not_pulled_by_default_when_the_node_lacks_its_image(install
     assert cluster.kubectl(*reason) == "ErrImageNeverPull"
 
 
+@pytest.mark.rotating("set-ups", cases=3)
 def test_snippet_adds_an_agent_that_starts_beside_the_sample_application(release, job):
     sample = one(objects_in((release / "trainer.yaml").read_text()), "Deployment")
     sample["spec"]["replicas"] = 0

@@ -66,7 +66,7 @@ def test_hang_burns_the_fuse_within_the_bound(watched, case, rendezvous, bounds_
 @pytest.mark.long
 @pytest.mark.parametrize("rendezvous", RENDEZVOUS)
 @pytest.mark.parametrize("case", [*WORK, *DECLARED])
-@pytest.mark.rotating(cases=4, each="rendezvous")
+@pytest.mark.rotating(cases=3, each="rendezvous")
 def test_pause_that_works_or_is_declared_burns_nothing(watched, case, rendezvous):
     watched.start("standstills", case, rendezvous)
     assert not watched.await_burn()
