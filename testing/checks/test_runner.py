@@ -75,6 +75,13 @@ def test_failed_test_is_selected_in_the_words_of_its_runner(suite, case, argumen
     assert argument in suites.BY_NAME[suite].select([case])
 
 
+def test_report_has_the_seconds_of_the_suite_and_of_each_test_with_the_slowest_first(runner, tmp_path):
+    quick, slow = PASSED.replace('name="p', 'time="9.04" name="p'), FAILED.replace('name="f', 'time="1,200" name="f')
+    runner.run([reporting("a", quick, slow)])
+    whole, *tests = (tmp_path / "reports/a/durations.tsv").read_text().splitlines()
+    assert (whole.split("\t")[1], tests) == ("suite a", ["1200.0\tA fails", "9.0\tA passes"])
+
+
 def test_incomplete_junit_report_counts_as_a_failure(runner):
     runner.run([Suite("a", 'echo "<testsuite>" >"$REPORTS/a.xml"')])
     assert runner.total.summary().endswith("\n0 passed, 1 failed")
@@ -129,12 +136,13 @@ def test_only_a_failure_before_the_cluster_keeps_later_suites_from_running(runne
         ("long-servers", 1, 1),
         ("long-servers", 2, 1),
         ("long-servers", 4, 2),
-        ("long-upgrade", 2, 2),
-        ("long-upgrade", 8, 3),
+        ("long-upgrade", 2, 3),
         ("operator", 1, 3),
     ],
 )
-def test_only_the_release_limits_the_suites_side_by_side_to_the_cores(runner, tmp_path, suite, cores, most):
+def test_only_the_last_stage_of_the_release_limits_the_suites_side_by_side_to_the_cores(
+    runner, tmp_path, suite, cores, most
+):
     (stage,) = (each for each in tiers.REST + tiers.RELEASE if suite in tiers.names([each]))
     # The first suites end only when `most` have started. Each suite counts those that run beside it.
     command = f"""
@@ -200,6 +208,23 @@ def test_passed_suite_counts_in_a_later_run_until_the_product_changes(runner, tm
     later = Runner(tmp_path, tmp_path / "reports")
     assert "".join(suite.name for suite in later.not_yet_passed(three)) == remaining
     assert later.total.passed == 3 - len(remaining)
+
+
+@pytest.mark.parametrize(
+    ("changed", "remaining"),
+    [
+        ("operator/src/main/A.java", ["long-upgrade"]),
+        ("run/main.go", ["long-upgrade", "long-loopback"]),
+        ("testing/cluster/embedded/up.py", ["long-embedded-cluster"]),
+    ],
+)
+def test_change_outdates_only_the_passes_of_the_suites_that_run_that_part(runner, tmp_path, changed, remaining):
+    names = "long-upgrade", "long-loopback", "long-embedded-cluster"
+    three = [replace(reporting(name, PASSED), parts=suites.BY_NAME[name].parts) for name in names]
+    runner.run(three)
+    (tmp_path / changed).parent.mkdir(parents=True)
+    (tmp_path / changed).touch()
+    assert [suite.name for suite in Runner(tmp_path, tmp_path / "reports").not_yet_passed(three)] == remaining
 
 
 def test_no_pass_is_recorded_for_a_part_of_a_suite_or_while_the_product_changes(runner, tmp_path):
