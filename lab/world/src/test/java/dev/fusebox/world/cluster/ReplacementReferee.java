@@ -118,7 +118,11 @@ public final class ReplacementReferee {
         if (isLost(pod)) {
             evictedAsLost.add(pod);
         }
-        boolean leavesBadNode = hasEvidenceAgainst(pod.node) || (isClosedByOthers(pod.node) && failedCommands > 1);
+        // Under a controller that recreates all pods, one failure ends a job's time on a closed node without Fusebox
+        // too.
+        int failuresToStay = group.owner.recreatesAllPods() || group.owner == SimOwner.JOB_SET ? 0 : 1;
+        boolean leavesBadNode =
+                hasEvidenceAgainst(pod.node) || (isClosedByOthers(pod.node) && failedCommands > failuresToStay);
         forbid(!evicted, "not evicted first", pod);
         forbid(!allowed.isRecent(group), "removed against the owner's wish", pod);
         if (lifeless.isRecent(pod)) {

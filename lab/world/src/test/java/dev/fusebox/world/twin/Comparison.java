@@ -138,7 +138,7 @@ record Comparison(
                 && ours.program.startsWithoutProgress() < COUNTED_ATTEMPTS;
         Side.Fate fate = ours.runUntil(() -> limps.getAsBoolean()
                 || ours.program.startsWithoutProgress() >= attempts
-                || ours.world.now() - Math.max(ours.program.startedAt() + attemptSeconds(plot), job.job.handedOverAt)
+                || ours.world.now() - Math.max(ours.lastStart() + attemptSeconds(plot), job.job.handedOverAt)
                         > HOUR + plot.calmAt());
         return fate == Side.Fate.OPEN
                         && !limps.getAsBoolean()

@@ -200,6 +200,11 @@ final class Side implements AutoCloseable {
         return fate();
     }
 
+    /** Returns when the latest command has started, or the faults began if it has run since before them. */
+    double lastStart() {
+        return Math.max(program.startedAt(), begunAt);
+    }
+
     /** Returns how much time may be skipped before the side is judged again. */
     private int secondsWithoutVerdict() {
         return program.isSteady()
