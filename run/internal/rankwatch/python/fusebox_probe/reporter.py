@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     # Takes the monotonic time, and returns a report.
     Sampler = Callable[[float], dict[str, object]]
 
-_PERIOD_SECONDS = 0.38
+_PERIOD_SECONDS = 0.4
 # A sample costs more in a large job. The period then grows, but stays well below fusebox-run's limit for silence.
 _LONGEST_PERIOD_SECONDS = 0.8
 # Each period differs by up to this much, because a fixed one could meet every step of a job in the same phase.
