@@ -59,7 +59,7 @@ public final class FailureGroupSpec {
 
     @Default("\"Notify\"")
     @JsonPropertyDescription("What happens to the other members when one fails. None only reports, and the fuse burns"
-            + " only if an epoch fails to form. Notify notifies every application. RestartContainers also restarts each"
+            + " only if an epoch fails to form. Notify notifies the applications. RestartContainers also restarts each"
             + " survivor's containers in place. RestartPods also evicts the survivors one by one before the next epoch,"
             + " respecting PodDisruptionBudgets; that costs one of maxActions, and is given up after 90 s without"
             + " progress. Both skip opted-out, JobSet and LeaderWorkerSet pods, and need remediation.mode Enforce, no"

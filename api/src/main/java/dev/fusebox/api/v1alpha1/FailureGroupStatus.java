@@ -89,7 +89,7 @@ public final class FailureGroupStatus {
             "What is wrong, most urgent first: present trouble, then gaps in the set-up. At most 16; absent if nothing is.")
     public List<ProblemStatus> problems;
 
-    @JsonPropertyDescription("What each kind of fault would do. If it is present, problems is complete.")
+    @JsonPropertyDescription("What each kind of fault would do. It is written together with problems.")
     public ProtectionStatus protection;
 
     @Size(max = 16)
@@ -140,7 +140,7 @@ public final class FailureGroupStatus {
 
         @Min(0)
         @Max(100_000)
-        @JsonPropertyDescription("Members that were declared failed, counted up to 32; suspects lists them.")
+        @JsonPropertyDescription("Members that were declared failed, counted up to 32; see suspects.")
         public Integer suspected;
     }
 

@@ -29,6 +29,6 @@ public final class ProblemStatus {
     public String message;
 
     @Size(max = 512)
-    @JsonPropertyDescription("The one change that helps. Absent if there is none, or if the message names it.")
+    @JsonPropertyDescription("A change that helps. Absent if none is known, or if the message names it.")
     public String remedy;
 }

@@ -34,7 +34,7 @@ public final class ProtectionStatus {
 
         @Size(max = 32)
         @JsonPropertyDescription(
-                "Restart: all programs start again in the same pods. Replace: the pod is replaced, and the job runs again. Move: the node is tainted, and the pod moves. Wait: the programs are stopped, and the job waits for a person or for Kubernetes' own slow eviction. Notify: the members are notified, and Fusebox restarts nothing. Report: only status and events show it. Unnoticed: nothing does. Unknown: the operator cannot tell, as before the group's first pod.")
+                "Restart: programs start again in the same pods. Replace: pods are replaced without a person. Move: the node is closed, and the pod moves. Wait: recovery is left to a person, a controller or Kubernetes' own slow eviction. Notify: the members are notified, and no recovery is promised. Report: it is reported, and none is promised. Unnoticed: Fusebox does not diagnose it. Unknown: the operator cannot tell, as before the group's first pod.")
         public String outcome;
 
         @Size(max = 63)
@@ -42,11 +42,11 @@ public final class ProtectionStatus {
         public String noticed;
 
         @Size(max = 256)
-        @JsonPropertyDescription("What follows, in a sentence.")
+        @JsonPropertyDescription("What follows, in sentences.")
         public String follows;
 
         @Size(max = 256)
-        @JsonPropertyDescription("The one change that would improve the outcome. Absent if there is none.")
+        @JsonPropertyDescription("A change that would improve the outcome. Absent if none is known.")
         public String improve;
     }
 }

@@ -35,7 +35,7 @@ public final class RemediationSpec {
     @Default("\"Restart\"")
     @JsonPropertyDescription("The repair of a failed pod, unless replace takes its place. A server's pod can first be"
             + " taken out of its Services, if it belongs to a StatefulSet, Deployment or DaemonSet."
-            + " MarkUnready does only that, for pods of any owner. Restart restarts its containers in"
+            + " MarkUnready does only that, for other servers too. Restart restarts its containers in"
             + " place (see fate for side effects), and falls back to Evict where that cannot help. Evict"
             + " and the Restart of a ready pod respect PodDisruptionBudgets; Delete does not.")
     public PodAction podAction = PodAction.Restart;
@@ -90,7 +90,7 @@ public final class RemediationSpec {
     @Size(max = 16)
     @JsonPropertyDescription("Node conditions by which other tools report a fault, such as GpuXidError or"
             + " KernelDeadlock. They count as evidence against the node for podAction, nodeAction and"
-            + " replace. nodeAction on a Ready node needs this namespace in the chart's"
+            + " replace. nodeAction on a live node needs a grant for this namespace, such as the chart's"
             + " nodeActions.namespaces. At most 16.")
     public List<NodeCondition> nodeConditions;
 
@@ -146,7 +146,7 @@ public final class RemediationSpec {
     @JsonPropertyDescription("How long a node must be healthy before the operator removes its own cordon or taint,"
             + " unless the node is opted out or under maintenance. The wait doubles with each relapse, at most six"
             + " times, and ends when a member's pod fits no node."
-            + " The taints of replace and of unattended.namespaces also have time limits of their own. 0 to"
+            + " The taints of replace and of unattended.namespaces have their own rules and time limits. 0 to"
             + " 86400 s.")
     public Integer healthyDelaySeconds = 30;
 
