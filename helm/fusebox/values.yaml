@@ -1,7 +1,7 @@
 # Values of the Fusebox chart. values.schema.json refuses keys that are not listed here.
 
-# Replicas of the operator: one leads, the others stand by. 0 switches the operator off: agents still detect failures
-# and notify their applications.
+# Replicas of the operator: one leads, the others stand by. 0 switches the operator off: running groups still detect a
+# failure and notify their applications.
 replicas: 2
 
 # Whether replicas elect a leader, by a Lease in this namespace. It can be false only with a single replica. An upgrade
@@ -26,14 +26,14 @@ nodeFacts:
   enabled: true
 
 groupsByLabel:
-  # Whether the label fusebox.dev/group, on a pod template or a namespace, gives each workload the agent and a
+  # Whether the label fusebox.dev/group, on a pod template or a namespace, can give a workload the agent and a
   # FailureGroup. The operator may then create and delete FailureGroups, and read profiles, workloads, Services and
   # namespaces. Before you switch it off, read docs/reference/profiles.md.
   enabled: true
 
 unattended:
   # The namespaces in which the profile unattended takes effect; elsewhere it behaves as training. For their groups with
-  # remediation.replace, the operator may evict and delete pods, and taint nodes. Other groups gain and lose nothing.
+  # remediation.replace, the operator may evict and delete pods, and taint nodes. Other groups' rights stay the same.
   # A job can make a healthy node look bad, so list only namespaces that you trust. They must exist and be watched.
   namespaces: []
 
@@ -55,7 +55,7 @@ nodeActions:
   # namespace, and create and delete remediation objects there.
   templates: []
   # Whether the operator shares the Leases in the namespace medik8s-leases with other operators that repair nodes. If
-  # that namespace exists, set true, or no repair is made. If it does not, leave false, or the installation fails.
+  # that namespace exists, set true, or most repairs wait. If it does not, leave false, or the installation fails.
   sharedLeases: false
   # Whether a node that pods have left after failures stays the scheduler's last choice, by a PreferNoSchedule taint that
   # steers the pods of all tenants. It applies to unattended.namespaces too. With false, the operator removes these
@@ -65,7 +65,7 @@ nodeActions:
 identity:
   # Whether agents get certificates from the operator, which verifies their tokens and accepts only TLS. The operator
   # then keeps its keys in the Secret fusebox-authorities, and writes a ConfigMap of that name to each namespace with
-  # groups. With false, or with watchNamespaces and without nodeFacts, all connections are in plain text.
+  # groups. With false, or with watchNamespaces and without nodeFacts, agents connect in plain text.
   enabled: true
   # The domain of the SPIFFE IDs in the certificates.
   trustDomain: cluster.local
@@ -84,8 +84,8 @@ image:
   pullPolicy: ""
 
 # The sidecar's image, for injected pods and for the snippet in the ConfigMap RELEASE-sidecar. The keys are those of
-# image. Pods under fusebox-run --warm start at the same time as their agent only if tag is the chart's appVersion, or
-# both tag and digest are empty.
+# image. Pods under fusebox-run --warm start at the same time as their agent only if tag names the chart's appVersion,
+# or both tag and digest are empty.
 agentImage:
   registry: ""
   repository: fusebox/agent
@@ -108,15 +108,15 @@ agent:
       memory: 96Mi
     limits:
       memory: 128Mi
-  # The CPU limit of an injected agent if all other containers of its pod have one. In a Guaranteed pod it is the
-  # agent's request too.
+  # The CPU limit of an injected agent if all other containers have one, and the pod has no spec.resources. In a
+  # Guaranteed pod it is the request too.
   cpuLimit: 250m
 
 # Whether the ConfigMap's sidecar leaves out its user ID, as OpenShift requires. auto detects OpenShift.
 openShift: auto
 
-# Whether pods with the label fusebox.dev/inject: "true", or in a namespace with it, get the agent's container when they
-# are created: on, off or auto. auto means from Kubernetes 1.36 on. With 1.34 or 1.35, on needs the feature gate
+# Whether admission can add the agent to new pods with the label fusebox.dev/inject: "true", or in a namespace with it:
+# on, off or auto. auto needs Kubernetes 1.36 and cluster-wide rights. With 1.34 or 1.35, on needs the feature gate
 # MutatingAdmissionPolicy and its beta API. The value "false", on the pod or its namespace, keeps the agent out.
 injection: auto
 
@@ -124,7 +124,7 @@ injection: auto
 # namespace needs its own copy.
 imagePullSecrets: []
 
-# Namespaces whose FailureGroups the operator manages; empty means all. Rights are given in these namespaces only.
+# Namespaces whose FailureGroups the operator manages; empty means all. Rights over pods hold only there.
 watchNamespaces: []
 
 crds:
@@ -150,7 +150,7 @@ monitoring:
   dashboard: false
 
 networkPolicy:
-  # Whether a NetworkPolicy lets only agents (7443) and, with metrics, scrapes (9090) reach the operator.
+  # Whether a NetworkPolicy closes the operator's ports, except 7443 and, with metrics, 9090.
   enabled: false
 
 # The operator's heap and its limit of agents grow with limits.memory: 160 MiB and 5000 agents for each 384Mi.

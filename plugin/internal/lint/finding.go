@@ -33,9 +33,9 @@ type Reason string
 
 // The reasons that the operator has too, for the same problems.
 const (
-	// AgentMissing means that pods that are labelled or selected get no agent.
+	// AgentMissing means that the manifests give an intended member no agent.
 	AgentMissing Reason = "AgentMissing"
-	// CommandNotWrapped means that a command is not wrapped, although its label asks for that.
+	// CommandNotWrapped means that Fusebox would not restart a command, despite its label.
 	CommandNotWrapped Reason = "CommandNotWrapped"
 	// ContainerGuessed means that no annotation says which of several containers to wrap.
 	ContainerGuessed Reason = "ContainerGuessed"
@@ -53,7 +53,7 @@ const (
 	PartlyWrapped Reason = "PartlyWrapped"
 	// PodsLeftOut means that labelled roles of a JobSet do not run together.
 	PodsLeftOut Reason = "PodsLeftOut"
-	// PodsNotReplaceable means that the profile replaces pods, but these pods cannot be replaced or moved.
+	// PodsNotReplaceable means that the profile replaces pods, but that may not work for these.
 	PodsNotReplaceable Reason = "PodsNotReplaceable"
 	// ReadinessNotApplied means that the profile asks for a readiness that would deadlock these pods.
 	ReadinessNotApplied Reason = "ReadinessNotApplied"
@@ -73,11 +73,11 @@ const (
 	CheckPortUnknown Reason = "CheckPortUnknown"
 	// ClusterDNSMissing means that the pods' DNS settings may keep their agents from finding the operator.
 	ClusterDNSMissing Reason = "ClusterDNSMissing"
-	// EndsLate means that a Job or JobSet allows many failures, and lacks the rules for exit code 119.
+	// EndsLate means that a Job or JobSet allows many failures, and lacks a rule for exit code 119.
 	EndsLate Reason = "EndsLate"
 	// GroupLabelMissing means that a template has fusebox.dev/run without fusebox.dev/group.
 	GroupLabelMissing Reason = "GroupLabelMissing"
-	// InitContainerWaits means that an init container polls the master or leader, which deadlocks.
+	// InitContainerWaits means that an init container seems to poll the master or leader, which would deadlock.
 	InitContainerWaits Reason = "InitContainerWaits"
 	// InvalidObject means that the definition of a FailureGroup or FailureGroupProfile refuses this one.
 	InvalidObject Reason = "InvalidObject"
@@ -87,7 +87,7 @@ const (
 	JobAmongServers Reason = "JobAmongServers"
 	// MinMembersTooHigh means that minMembers exceeds the size of the selected workloads.
 	MinMembersTooHigh Reason = "MinMembersTooHigh"
-	// MisplacedLabel means that a label stands elsewhere than among the pod template's labels.
+	// MisplacedLabel means that a label or annotation stands where Fusebox ignores it.
 	MisplacedLabel Reason = "MisplacedLabel"
 	// MistypedKey means that a key resembles one of Fusebox's, as fusebox.io/group does.
 	MistypedKey Reason = "MistypedKey"

@@ -5,7 +5,7 @@ import dev.fusebox.operator.rules.Reason;
 
 /** Condition types and reasons, which people and tools wait for. docs/reference/status.md shows their comments. */
 final class ConditionReason {
-    /** The fuse is intact, and the group has the healthy members that it needs. */
+    /** The fuse is intact with enough healthy members, or no pod is wanted. */
     static final String READY = "Ready";
     /** The group is not Ready, but may get there without a person. */
     static final String RECONCILING = "Reconciling";
@@ -21,7 +21,7 @@ final class ConditionReason {
     static final String REMEDIATION_ALLOWED = "RemediationAllowed";
     /** So many members fail, or have just failed, that most repairs wait. */
     static final String STORM_ACTIVE = "StormActive";
-    /** The program makes progress, as far as the agents can see. */
+    /** The program does not hang, as far as the agents can see. */
     static final String APPLICATION_PROGRESSING = "ApplicationProgressing";
 
     /** Ready=True: the fuse is intact, with enough members. */
@@ -32,7 +32,7 @@ final class ConditionReason {
     static final String ENDED = "Ended";
     /** Ready=False: the pods wait at a scheduling gate, as in a queue of Kueue. */
     static final String SCHEDULING_GATED = "SchedulingGated";
-    /** Ready=False: too few members are ready to begin an epoch. */
+    /** Ready=False: no epoch can begin yet, as for lack of ready members. */
     static final String TOO_FEW_MEMBERS = "TooFewMembers";
     /** Ready=False, Reconciling=True: the fuse is intact, but a container with devices has failed. */
     static final String DEVICE_CONTAINER_FAILED = "DeviceContainerFailed";
@@ -46,13 +46,13 @@ final class ConditionReason {
     static final String BURNT = "Burnt";
     /** FuseIntact=Unknown, LinksHealthy=Unknown: the group has no epoch. */
     static final String NO_EPOCH = "NoEpoch";
-    /** Reconciling=False: no change is under way. */
+    /** Reconciling=False: the group is Ready, or has no live pod. */
     static final String SETTLED = "Settled";
-    /** Stalled=False: no manual action is known to be needed. */
+    /** Stalled=False: no stall is known. */
     static final String NOT_STALLED = "NotStalled";
     /** MembersInjected=True: every pod has an agent. */
     static final String ALL_INJECTED = "AllInjected";
-    /** MembersInjected=False: the named pods have no agent, and are left out. */
+    /** MembersInjected=False: the named pods run no agent, and are left out. */
     static final String AGENT_MISSING = "AgentMissing";
     /** Ready=False, Reconciling=True, MembersInjected=False: members have failed, or have not joined. */
     static final String MEMBERS_MISSING = "MembersMissing";
@@ -80,7 +80,7 @@ final class ConditionReason {
     static final String INVALID_SPEC = "InvalidSpec";
     /** Stalled=True: the message names a field whose value this operator does not know. */
     static final String UNKNOWN_VALUE = "UnknownValue";
-    /** ApplicationProgressing=True: the program works, or has no unusually long pause. */
+    /** ApplicationProgressing=True: the program shows no sign of a hang. */
     static final String PROGRESSING = "Progressing";
     /** ApplicationProgressing=True: the job has become slower, and no pod stands out. */
     static final String JOB_SLOWER = "JobSlower";
@@ -92,7 +92,7 @@ final class ConditionReason {
     static final String LEARNING = "Learning";
     /** ApplicationProgressing=Unknown: an unusually long pause points at no member. */
     static final String NO_MEMBER_NAMED = "NoMemberNamed";
-    /** ApplicationProgressing=Unknown: too few members show ranks, steps or traffic, or the fuse is not intact. */
+    /** ApplicationProgressing=Unknown: too few members report ranks, steps or traffic, or the fuse is not intact. */
     static final String NO_TRAFFIC = "NoTraffic";
     /** ApplicationProgressing=Unknown: an agent cannot read its pod's connections. */
     static final String SENSOR_UNAVAILABLE = "SensorUnavailable";

@@ -67,17 +67,17 @@ public record Protection(
     public enum Outcome {
         /** The programs start again in the same pods. */
         RESTART,
-        /** The pod is replaced, and the job runs again. */
+        /** Pods are replaced without a person. */
         REPLACE,
         /** The node is closed to new pods, and the pod is replaced on another. */
         MOVE,
-        /** The programs stop, and the job waits for a person, or for Kubernetes' own slow eviction. */
+        /** Recovery is left to a person, a controller or Kubernetes' own slow eviction. */
         WAIT,
-        /** The other pods' applications are told, and Fusebox does not restart the job. */
+        /** The other members are notified, and no recovery is promised. */
         NOTIFY,
-        /** Only the status and events show the fault. */
+        /** The fault is reported, and no recovery is promised. */
         REPORT,
-        /** Nothing shows the fault. */
+        /** Fusebox does not diagnose the fault. */
         UNNOTICED,
         /** The result depends on something that the operator has not seen. */
         UNKNOWN;

@@ -106,9 +106,9 @@ public record RemediationView(
              * A failure has stopped the group, and under spec.reform Manual it starts again only when a person says so.
              */
             REFORM_MANUAL,
-            /** The group cannot begin an epoch, as when its pods fit no node or are not created. */
+            /** Members do not start, as when their pods fit no node or are not created. */
             MEMBERS_CANNOT_START,
-            /** The pods that should take the place of failed ones do not come up. */
+            /** A failed pod's replacement is delayed, or does not come up. */
             REPLACEMENTS_CANNOT_START,
             /** The command keeps failing without progress. */
             REPEATED_FAILURE,
@@ -123,7 +123,7 @@ public record RemediationView(
              * failed.
              */
             AGENTS_UNREACHABLE,
-            /** The operator lacks an RBAC right that it needs. */
+            /** An RBAC right or a grant of the chart is missing. */
             RIGHTS_MISSING
         }
     }
