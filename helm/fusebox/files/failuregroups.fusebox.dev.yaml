@@ -374,7 +374,7 @@ spec:
                 default: "Notify"
                 description: "What happens to the other members when one fails. None\
                   \ only reports, and the fuse burns only if an epoch fails to form.\
-                  \ Notify notifies every application. RestartContainers also restarts\
+                  \ Notify notifies the applications. RestartContainers also restarts\
                   \ each survivor's containers in place. RestartPods also evicts the\
                   \ survivors one by one before the next epoch, respecting PodDisruptionBudgets;\
                   \ that costs one of maxActions, and is given up after 90 s without\
@@ -457,8 +457,8 @@ spec:
                       \ removes its own cordon or taint, unless the node is opted\
                       \ out or under maintenance. The wait doubles with each relapse,\
                       \ at most six times, and ends when a member's pod fits no node.\
-                      \ The taints of replace and of unattended.namespaces also have\
-                      \ time limits of their own. 0 to 86400 s."
+                      \ The taints of replace and of unattended.namespaces have their\
+                      \ own rules and time limits. 0 to 86400 s."
                     maximum: 86400.0
                     minimum: 0.0
                     type: "integer"
@@ -528,8 +528,8 @@ spec:
                     description: "Node conditions by which other tools report a fault,\
                       \ such as GpuXidError or KernelDeadlock. They count as evidence\
                       \ against the node for podAction, nodeAction and replace. nodeAction\
-                      \ on a Ready node needs this namespace in the chart's nodeActions.namespaces.\
-                      \ At most 16."
+                      \ on a live node needs a grant for this namespace, such as the\
+                      \ chart's nodeActions.namespaces. At most 16."
                     items:
                       properties:
                         status:
@@ -574,7 +574,7 @@ spec:
                     description: "The repair of a failed pod, unless replace takes\
                       \ its place. A server's pod can first be taken out of its Services,\
                       \ if it belongs to a StatefulSet, Deployment or DaemonSet. MarkUnready\
-                      \ does only that, for pods of any owner. Restart restarts its\
+                      \ does only that, for other servers too. Restart restarts its\
                       \ containers in place (see fate for side effects), and falls\
                       \ back to Evict where that cannot help. Evict and the Restart\
                       \ of a ready pod respect PodDisruptionBudgets; Delete does not."
@@ -1161,7 +1161,7 @@ spec:
                     maxLength: 40
                     type: "string"
                   podUID:
-                    description: "UID of the failed pod."
+                    description: "UID of the pod that the repair was for."
                     maxLength: 63
                     type: "string"
                   result:
@@ -1197,7 +1197,7 @@ spec:
                     type: "integer"
                   suspected:
                     description: "Members that were declared failed, counted up to\
-                      \ 32; suspects lists them."
+                      \ 32; see suspects."
                     maximum: 100000.0
                     minimum: 0.0
                     type: "integer"
@@ -1334,8 +1334,8 @@ spec:
                       maxLength: 63
                       type: "string"
                     remedy:
-                      description: "The one change that helps. Absent if there is\
-                        \ none, or if the message names it."
+                      description: "A change that helps. Absent if none is known,\
+                        \ or if the message names it."
                       maxLength: 512
                       type: "string"
                     severity:
@@ -1349,8 +1349,8 @@ spec:
                 maxItems: 16
                 type: "array"
               protection:
-                description: "What each kind of fault would do. If it is present,\
-                  \ problems is complete."
+                description: "What each kind of fault would do. It is written together\
+                  \ with problems."
                 properties:
                   agentVersions:
                     description: "The agents' versions, distinct and sorted. At most\
@@ -1371,12 +1371,12 @@ spec:
                           maxLength: 32
                           type: "string"
                         follows:
-                          description: "What follows, in a sentence."
+                          description: "What follows, in sentences."
                           maxLength: 256
                           type: "string"
                         improve:
-                          description: "The one change that would improve the outcome.\
-                            \ Absent if there is none."
+                          description: "A change that would improve the outcome. Absent\
+                            \ if none is known."
                           maxLength: 256
                           type: "string"
                         noticed:
@@ -1385,14 +1385,14 @@ spec:
                           maxLength: 63
                           type: "string"
                         outcome:
-                          description: "Restart: all programs start again in the same\
-                            \ pods. Replace: the pod is replaced, and the job runs\
-                            \ again. Move: the node is tainted, and the pod moves.\
-                            \ Wait: the programs are stopped, and the job waits for\
-                            \ a person or for Kubernetes' own slow eviction. Notify:\
-                            \ the members are notified, and Fusebox restarts nothing.\
-                            \ Report: only status and events show it. Unnoticed: nothing\
-                            \ does. Unknown: the operator cannot tell, as before the\
+                          description: "Restart: programs start again in the same\
+                            \ pods. Replace: pods are replaced without a person. Move:\
+                            \ the node is closed, and the pod moves. Wait: recovery\
+                            \ is left to a person, a controller or Kubernetes' own\
+                            \ slow eviction. Notify: the members are notified, and\
+                            \ no recovery is promised. Report: it is reported, and\
+                            \ none is promised. Unnoticed: Fusebox does not diagnose\
+                            \ it. Unknown: the operator cannot tell, as before the\
                             \ group's first pod."
                           maxLength: 32
                           type: "string"

@@ -374,7 +374,7 @@ spec:
                 default: "Notify"
                 description: "What happens to the other members when one fails. None\
                   \ only reports, and the fuse burns only if an epoch fails to form.\
-                  \ Notify notifies every application. RestartContainers also restarts\
+                  \ Notify notifies the applications. RestartContainers also restarts\
                   \ each survivor's containers in place. RestartPods also evicts the\
                   \ survivors one by one before the next epoch, respecting PodDisruptionBudgets;\
                   \ that costs one of maxActions, and is given up after 90 s without\
@@ -457,8 +457,8 @@ spec:
                       \ removes its own cordon or taint, unless the node is opted\
                       \ out or under maintenance. The wait doubles with each relapse,\
                       \ at most six times, and ends when a member's pod fits no node.\
-                      \ The taints of replace and of unattended.namespaces also have\
-                      \ time limits of their own. 0 to 86400 s."
+                      \ The taints of replace and of unattended.namespaces have their\
+                      \ own rules and time limits. 0 to 86400 s."
                     maximum: 86400.0
                     minimum: 0.0
                     type: "integer"
@@ -528,8 +528,8 @@ spec:
                     description: "Node conditions by which other tools report a fault,\
                       \ such as GpuXidError or KernelDeadlock. They count as evidence\
                       \ against the node for podAction, nodeAction and replace. nodeAction\
-                      \ on a Ready node needs this namespace in the chart's nodeActions.namespaces.\
-                      \ At most 16."
+                      \ on a live node needs a grant for this namespace, such as the\
+                      \ chart's nodeActions.namespaces. At most 16."
                     items:
                       properties:
                         status:
@@ -574,7 +574,7 @@ spec:
                     description: "The repair of a failed pod, unless replace takes\
                       \ its place. A server's pod can first be taken out of its Services,\
                       \ if it belongs to a StatefulSet, Deployment or DaemonSet. MarkUnready\
-                      \ does only that, for pods of any owner. Restart restarts its\
+                      \ does only that, for other servers too. Restart restarts its\
                       \ containers in place (see fate for side effects), and falls\
                       \ back to Evict where that cannot help. Evict and the Restart\
                       \ of a ready pod respect PodDisruptionBudgets; Delete does not."

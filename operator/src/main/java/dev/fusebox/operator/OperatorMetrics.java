@@ -178,7 +178,7 @@ final class OperatorMetrics implements AutoCloseable {
                 gauge -> hub.all().forEach(group -> gauge.call(group.epoch(), namespace(group), name(group))));
         gauge(
                 "fusebox_failuregroup_incident_epoch",
-                "The epoch of the group's newest incident; 0 if it has none.",
+                "The epoch of the newest incident, or 0. Absent after a job's stop.",
                 List.of("namespace", "group"),
                 gauge -> hub.all().forEach(group -> incidentEpoch(gauge, group)));
         gauge(

@@ -152,7 +152,7 @@ public final class FailureGroupStatus {
         public String action;
 
         @Size(max = 63)
-        @JsonPropertyDescription("UID of the failed pod.")
+        @JsonPropertyDescription("UID of the pod that the repair was for.")
         public String podUID;
 
         @Size(max = 63)

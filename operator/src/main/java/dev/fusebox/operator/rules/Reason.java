@@ -98,7 +98,7 @@ public enum Reason {
     PDB_BLOCKED("a PodDisruptionBudget refuses the repair, so Fusebox keeps asking; check that budget"),
     ADMISSION_REFUSED(
             "an admission webhook or policy refuses the request, so Fusebox keeps asking; see the operator's log"),
-    RIGHTS_MISSING("the operator lacks the right; set the chart's podActions.enabled or nodeActions.enabled"),
+    RIGHTS_MISSING("the operator lacks the right; see the chart's values podActions and nodeActions"),
     TEMPLATE_MISSING("the remediationTemplate does not exist; create it in the operator's namespace"),
     RESTART_REFUSED("the pod's agent refuses the restart; see its log, or set podAction to Evict");
 
