@@ -5,6 +5,8 @@ import static dev.fusebox.operator.health.model.PodUids.uids;
 import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.health.input.AgentStates;
+import dev.fusebox.operator.health.input.ReceivedBurn;
+import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.health.model.EpochState;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.Vote;
@@ -23,6 +25,8 @@ import java.util.TreeMap;
  * {@link EpochTakeover}, decide when a transition happens. Not thread-safe; time is an argument.
  */
 public final class CurrentEpoch {
+    private static final long PROMPT_REPORT_NANOS = 5_000_000_000L;
+
     private final AgentStates agentStates;
     private final OpenFailureCases cases;
 
@@ -207,13 +211,24 @@ public final class CurrentEpoch {
         if (spec.isService() && pods.size() > 2) {
             cases.open().stream()
                     .filter(open -> agentStates.isAttached(open.uid())
-                            && agentStates.burnt(open.uid(), spec.key(), open.epoch())
+                            && hasReportedItsBurn(open)
                             && eligibility(nowNanos).outOfReach(open.uid()))
                     .forEach(open -> voters.put(
                             open.uid(),
                             open.voters().stream().map(Vote::observer).toList()));
         }
         return voters;
+    }
+
+    /** A report that a cut has held up arrives late, and so shows no contact at the time of the verdict. */
+    private boolean hasReportedItsBurn(Case open) {
+        return agentStates
+                .burn(
+                        open.uid(),
+                        groupEpoch().toBuilder().setEpoch(open.epoch()).build())
+                .flatMap(ReceivedBurn::notifiedNanos)
+                .filter(notified -> notified - open.openedNanos() < PROMPT_REPORT_NANOS)
+                .isPresent();
     }
 
     /** Returns whether the epoch burnt before this leader could learn its members from their agents. */

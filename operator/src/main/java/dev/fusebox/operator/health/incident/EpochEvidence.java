@@ -233,9 +233,10 @@ final class EpochEvidence {
         }
     }
 
+    /** A member that is cut from its peers accuses them too, and may be heard first. So the latest finding counts. */
     void addBrokenLink(List<String> ends) {
-        changed |= linkEnds.isEmpty();
-        linkEnds = linkEnds.isEmpty() ? ends : linkEnds;
+        changed |= !linkEnds.equals(ends);
+        linkEnds = ends;
     }
 
     /** Returns whether the member has reported the burn, or a failure of its command. */
