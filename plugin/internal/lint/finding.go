@@ -51,7 +51,7 @@ const (
 	OptionIgnored Reason = "OptionIgnored"
 	// PartlyWrapped means that only some templates of a group have fusebox.dev/run.
 	PartlyWrapped Reason = "PartlyWrapped"
-	// PodsLeftOut means that labelled roles of a JobSet do not run together.
+	// PodsLeftOut means that the labelled pods of a JobSet do not all run together.
 	PodsLeftOut Reason = "PodsLeftOut"
 	// PodsNotReplaceable means that the profile replaces pods, but that may not work for these.
 	PodsNotReplaceable Reason = "PodsNotReplaceable"
@@ -73,7 +73,7 @@ const (
 	CheckPortUnknown Reason = "CheckPortUnknown"
 	// ClusterDNSMissing means that the pods' DNS settings may keep their agents from finding the operator.
 	ClusterDNSMissing Reason = "ClusterDNSMissing"
-	// EndsLate means that a Job or JobSet allows many failures, and lacks a rule for exit code 119.
+	// EndsLate means that a workload allows many failures, and lacks a rule that ends it at exit code 119.
 	EndsLate Reason = "EndsLate"
 	// GroupLabelMissing means that a template has fusebox.dev/run without fusebox.dev/group.
 	GroupLabelMissing Reason = "GroupLabelMissing"
@@ -89,9 +89,9 @@ const (
 	MinMembersTooHigh Reason = "MinMembersTooHigh"
 	// MisplacedLabel means that a label or annotation stands where Fusebox ignores it.
 	MisplacedLabel Reason = "MisplacedLabel"
-	// MistypedKey means that a key resembles one of Fusebox's, as fusebox.io/group does.
+	// MistypedKey means that an unknown key looks like one of Fusebox's, as fusebox.io/group does.
 	MistypedKey Reason = "MistypedKey"
-	// MistypedValue means that a label's value is invalid, or only resembles a built-in profile's name.
+	// MistypedValue means that a label's value is invalid, or seems to be no profile's name.
 	MistypedValue Reason = "MistypedValue"
 	// NamespaceMismatch means that a FailureGroup selects no workload of its own namespace, but one of another.
 	NamespaceMismatch Reason = "NamespaceMismatch"
