@@ -46,13 +46,13 @@ public final class DetectionSpec {
     @Min(1)
     @Max(16)
     @Default("5")
-    @JsonPropertyDescription("Number of members that watch each member, from other nodes if possible. 1 to 16.")
+    @JsonPropertyDescription("The most members that watch one member, from other nodes if possible. 1 to 16.")
     public Integer observersPerMember = 5;
 
     @Min(0)
     @Max(10)
     @Default("3")
-    @JsonPropertyDescription("Number of helpers that probe a suspected member for an observer. 0 to 10.")
+    @JsonPropertyDescription("The most helpers that probe a suspected member for an observer. 0 to 10.")
     public Integer indirectProbes = 3;
 
     @Min(50)
@@ -60,8 +60,8 @@ public final class DetectionSpec {
     @Default("250")
     @JsonPropertyDescription("How long a quorum of observers must miss a member before it is declared failed; at least"
             + " 1500 ms on a bad link. It grows, up to 16 s, for a member that answered right after such a verdict."
-            + " With fusebox-run, 250 counts as unset, and becomes 10000, or unresponsiveTimeoutMilliseconds if that is"
-            + " shorter. 50 to 60000 ms.")
+            + " With fusebox-run, 250 counts as unset, and becomes unresponsiveTimeoutMilliseconds, kept within 250 to"
+            + " 10000. 50 to 60000 ms.")
     public Integer suspicionTimeoutMilliseconds = 250;
 
     @Min(0)
@@ -86,7 +86,8 @@ public final class DetectionSpec {
     public Integer startupGraceSeconds = 30;
 
     @Default("\"Tolerate\"")
-    @JsonPropertyDescription("Whether the fuse burns if only some observers cannot reach a member.")
+    @JsonPropertyDescription("Whether the fuse burns if only some observers cannot reach a member. Under Tolerate, it"
+            + " can still burn if several keep missing it through their helpers too.")
     public OnLinkFailure onLinkFailure = OnLinkFailure.Tolerate;
 
     @JsonPropertyDescription("How each agent checks its application. Without it, the lifeline or a container's restart"

@@ -28,8 +28,8 @@ public final class FailureGroupSpec {
             value = "(has(self.matchLabels) && size(self.matchLabels) > 0)"
                     + " || (has(self.matchExpressions) && size(self.matchExpressions) > 0)",
             message = "selector must name at least one label: an empty one would select every pod of the namespace")
-    @JsonPropertyDescription(
-            "Pods of this namespace that belong to the group. A pod may be in several groups. Cannot be changed, except that the label fusebox.dev/ended ends the group for good.")
+    @JsonPropertyDescription("Pods of this namespace that belong to the group. A pod may be in several groups. The"
+            + " selector can change only to get fusebox.dev/ended in matchLabels, which ends the group for good.")
     public PodSelector selector;
 
     @Min(2)
@@ -43,8 +43,8 @@ public final class FailureGroupSpec {
                     + " succeeded pods. 2 to 1000.")
     public Integer minMembers = 2;
 
-    @JsonPropertyDescription("Whether a group with fusebox-run may run with as few as two pods when minMembers is 2. A"
-            + " larger minMembers is always enough.")
+    @JsonPropertyDescription("Whether a group with fusebox-run may run with as few as two pods when minMembers is 2."
+            + " It has no effect with a larger minMembers.")
     public Boolean elastic;
 
     @Default("{}")
@@ -60,11 +60,12 @@ public final class FailureGroupSpec {
     @Default("\"Notify\"")
     @JsonPropertyDescription("What happens to the other members when one fails. None only reports, and the fuse burns"
             + " only if an epoch fails to form. Notify notifies the applications. RestartContainers also restarts each"
-            + " survivor's containers in place. RestartPods also evicts the survivors one by one before the next epoch,"
-            + " respecting PodDisruptionBudgets; that costs one of maxActions, and is given up after 90 s without"
-            + " progress. Both skip opted-out, JobSet and LeaderWorkerSet pods, and need remediation.mode Enforce, no"
-            + " pauseRequests and budget left, or they act as Notify. A restart in place runs init containers again,"
-            + " and under restartPolicy OnFailure counts against a Job's backoffLimit once per container.")
+            + " survivor's containers in place. RestartPods also evicts the survivors one by one before the next"
+            + " epoch, respecting PodDisruptionBudgets; that costs one of maxActions, and is given up after 90 s"
+            + " without progress. Both skip opted-out, JobSet and LeaderWorkerSet pods, and act as Notify if blocked,"
+            + " as by a remediation.mode other than Enforce, pauseRequests, a spent budget, or a missing restart rule"
+            + " or right. A restart in place runs init containers again, and under restartPolicy OnFailure counts"
+            + " against a Job's backoffLimit once per container.")
     public GroupFate fate = GroupFate.Notify;
 
     @Default("\"Automatic\"")

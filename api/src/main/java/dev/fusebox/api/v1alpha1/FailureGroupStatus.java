@@ -45,8 +45,8 @@ public final class FailureGroupStatus {
 
     @Min(0)
     @Max(9_007_199_254_740_991L)
-    @JsonPropertyDescription("The lowest step that the members' applications report. Updated every 30 s; absent unless"
-            + " the fuse is intact. An ended group keeps its last value.")
+    @JsonPropertyDescription("The lowest step that the members' applications report. Updated about every 30 s; absent"
+            + " unless the fuse is intact, or was when the group ended.")
     public Long step;
 
     @JsonPropertyDescription("Present while a hang is reported, with or without a named pod.")
@@ -58,7 +58,8 @@ public final class FailureGroupStatus {
     @JsonPropertyDescription("How long the job has run, interruptions included. With timeLost, it gives the goodput.")
     public RunTimeStatus runTime;
 
-    @JsonPropertyDescription("How fast the job works, beside its own past. Absent until it has worked for a while.")
+    @JsonPropertyDescription("How fast the job works, beside its own past. Absent until its steps or collectives have"
+            + " been counted for a while.")
     public PaceStatus pace;
 
     @JsonPropertyDescription(
@@ -66,19 +67,20 @@ public final class FailureGroupStatus {
     public FenceStatus fence;
 
     @JsonPropertyDescription(
-            "The job's latest attempts, from which the operator chooses the next step of its recovery.")
+            "The job's latest attempts, from which the operator chooses the next rung of its recovery.")
     public RecoveryStatus recovery;
 
     @Size(max = 32)
-    @JsonPropertyDescription("Failed members that are not yet back, ending or gone. At most 32.")
+    @JsonPropertyDescription("Members that were declared failed, and are not yet back, ending or gone. At most 32;"
+            + " none in a pair with a broken link.")
     public List<SuspectStatus> suspects = new ArrayList<>();
 
     @Size(max = 10)
-    @JsonPropertyDescription("The five newest burns, newest first. Under reform Automatic, those from a stop of the"
-            + " whole job are left out.")
+    @JsonPropertyDescription("The five newest burns, newest first. Under reform Automatic, those that Fusebox traces"
+            + " to a stop of the whole job are left out.")
     public List<IncidentStatus> incidents = new ArrayList<>();
 
-    @JsonPropertyDescription("The newest repair that was carried out or given up.")
+    @JsonPropertyDescription("The operator's newest repair that has a result. A pod's mark does not count.")
     public LastAction lastAction;
 
     @JsonPropertyDescription("The recent repairs, by which maxActions and minIntervalSeconds are checked.")
@@ -89,7 +91,7 @@ public final class FailureGroupStatus {
             "What is wrong, most urgent first: present trouble, then gaps in the set-up. At most 16; absent if nothing is.")
     public List<ProblemStatus> problems;
 
-    @JsonPropertyDescription("What each kind of fault would do. It is written together with problems.")
+    @JsonPropertyDescription("What each kind of fault would do. It can lag behind the pods until the group is healthy.")
     public ProtectionStatus protection;
 
     @Size(max = 16)
@@ -129,18 +131,19 @@ public final class FailureGroupStatus {
 
         @Min(0)
         @Max(100_000)
-        @JsonPropertyDescription("Pods whose agents are connected to the operator.")
+        @JsonPropertyDescription("Selected pods whose agents are connected to the operator.")
         public Integer reporting;
 
         @Min(0)
         @Max(100_000)
-        @JsonPropertyDescription("Members that take part in this epoch, are connected to the operator, have not failed"
-                + " and are not starting.")
+        @JsonPropertyDescription("Members of this epoch that are connected to the operator, and show no problem, such"
+                + " as a failure or an unfinished start.")
         public Integer healthy;
 
         @Min(0)
         @Max(100_000)
-        @JsonPropertyDescription("Members that were declared failed, counted up to 32; see suspects.")
+        @JsonPropertyDescription(
+                "Members that were declared failed, and are not yet back, ending or gone. Counted up to 32.")
         public Integer suspected;
     }
 
@@ -156,7 +159,7 @@ public final class FailureGroupStatus {
         public String podUID;
 
         @Size(max = 63)
-        @JsonPropertyDescription("How it ended.")
+        @JsonPropertyDescription("Done, TargetGone or Disobeyed.")
         public String result;
 
         @Size(max = 40)

@@ -32,9 +32,9 @@ public final class HangSpec {
 
     @Min(0)
     @Max(86400)
-    @JsonPropertyDescription("The time without a sign of life after which the fuse may burn, if some rank waits. A"
-            + " pause that visibly works may take any time. Needs fusebox-run --watch-ranks in all pods."
-            + " The limit grows with the job's own silent pauses, and with a raised collective timeout."
-            + " 1 to 86400 s, or 0 for never.")
+    @JsonPropertyDescription("The time without a sign of life after which the fuse may burn, if some rank waits. It"
+            + " does not limit a pause that visibly works. Needs fusebox-run --watch-ranks in all pods. The limit"
+            + " grows with the job's own silent pauses, and with a raised collective timeout. 1 to 86400 s, or 0 for"
+            + " never.")
     public Integer burnWhenLifelessAfterSeconds;
 }

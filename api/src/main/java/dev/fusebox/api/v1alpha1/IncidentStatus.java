@@ -29,7 +29,7 @@ public final class IncidentStatus {
     public String cause;
 
     @Size(max = 63)
-    @JsonPropertyDescription("How the members failed, as one word, such as Killed, Frozen, Silent or Hung.")
+    @JsonPropertyDescription("How the epoch ended, as one word, such as Killed, Frozen, Silent or Hung.")
     public String how;
 
     @Size(max = 8)
@@ -42,7 +42,7 @@ public final class IncidentStatus {
     public List<Vote> votes;
 
     @Size(max = 24)
-    @JsonPropertyDescription("What was observed from the failure to the first step after it, in the order of time.")
+    @JsonPropertyDescription("What was observed of the failure and the recovery, in the order of time.")
     public List<Point> timeline;
 
     @Min(0)
@@ -52,14 +52,14 @@ public final class IncidentStatus {
 
     @Min(0)
     @Max(9_007_199_254_740_991L)
-    @JsonPropertyDescription("The first step that an application reported in a later epoch.")
+    @JsonPropertyDescription("The first step that an application reported after this burn, and before the next.")
     public Long resumedStep;
 
     @Size(max = 640)
     @JsonPropertyDescription("In sentences: what failed, the notifications, what Fusebox did, and the recovery.")
     public String message;
 
-    @JsonPropertyDescription("Under fusebox-run: the error of the command that failed first.")
+    @JsonPropertyDescription("Under fusebox-run: the error that Fusebox takes for the cause, or for which it gives up.")
     public FirstErrorStatus firstError;
 
     @Size(max = 32)
@@ -78,7 +78,7 @@ public final class IncidentStatus {
     public Integer detectionMilliseconds;
 
     @Size(max = 63)
-    @JsonPropertyDescription("The repair, or None.")
+    @JsonPropertyDescription("The latest repair for it, or None.")
     public String action;
 
     @Size(max = 63)

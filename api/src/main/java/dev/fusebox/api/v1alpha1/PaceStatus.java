@@ -19,7 +19,8 @@ public final class PaceStatus {
     @JsonPropertyDescription("Number of members. A job of another size begins with a new usual pace.")
     public Integer members;
 
-    @JsonPropertyDescription("True if the job makes backward passes, so that a time without any is an evaluation.")
+    @JsonPropertyDescription(
+            "True once watched ranks show backward passes. A time without any then counts as an evaluation.")
     public Boolean trains;
 
     @Min(0)
@@ -27,7 +28,7 @@ public final class PaceStatus {
     @JsonPropertyDescription("How long one unit usually takes; absent while that is not known.")
     public Long usualMicroseconds;
 
-    @JsonPropertyDescription("Present once the job has been 5 % slower for half an hour.")
+    @JsonPropertyDescription("The present slowdown. It shows after half an hour at least 5 % slower than usual.")
     public Slowdown slowdown;
 
     @Min(0)

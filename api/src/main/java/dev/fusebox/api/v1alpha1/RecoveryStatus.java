@@ -20,8 +20,8 @@ public final class RecoveryStatus {
 
     @Min(0)
     @Max(2_147_483_647)
-    @JsonPropertyDescription(
-            "How long the commands have waited for an epoch with nothing under way, since their last run or hand-over.")
+    @JsonPropertyDescription("How long the commands have waited for an epoch with nothing under way. A run, a"
+            + " hand-over or new pods for all reset it.")
     public Integer waitedMinutes;
 
     @Min(0)
@@ -29,7 +29,7 @@ public final class RecoveryStatus {
     @JsonPropertyDescription("The hand-overs to the controller since the commands last ran.")
     public Integer handOvers;
 
-    @JsonPropertyDescription("Whether a lifeless job has got new pods since its last progress.")
+    @JsonPropertyDescription("Whether Fusebox has begun to replace all pods of a lifeless job since its last progress.")
     public Boolean renewed;
 
     /** One run of the commands, or one pod that did not answer. */
@@ -50,7 +50,7 @@ public final class RecoveryStatus {
 
         @Min(0)
         @Max(9_007_199_254_740_991L)
-        @JsonPropertyDescription("How long the commands ran.")
+        @JsonPropertyDescription("How long the commands ran; an estimate if the operator's leader changed.")
         public Long seconds;
 
         @Min(0)
@@ -73,7 +73,7 @@ public final class RecoveryStatus {
 
         @Min(0)
         @Max(2_147_483_647)
-        @JsonPropertyDescription("The exit code of the first error.")
+        @JsonPropertyDescription("The exit code of the error; 0 if none is known.")
         public Integer exitCode;
 
         @Min(0)
@@ -87,7 +87,7 @@ public final class RecoveryStatus {
         public Integer streak;
 
         @Size(max = 16)
-        @JsonPropertyDescription("A hash of the pod that alone has caused the end.")
+        @JsonPropertyDescription("A hash of the suspected pod on that node.")
         public String pod;
 
         @Size(max = 16)
@@ -95,11 +95,11 @@ public final class RecoveryStatus {
         public String rank;
 
         @Size(max = 253)
-        @JsonPropertyDescription("The node of the pod that alone has caused the end.")
+        @JsonPropertyDescription("The node that alone is suspected of having caused the end.")
         public String node;
 
         @Size(max = 63)
-        @JsonPropertyDescription("The step that followed: Restart, NewPod, AnotherNode or HandOver.")
+        @JsonPropertyDescription("The rung that followed: Restart, NewPod, AnotherNode or HandOver.")
         public String next;
     }
 }

@@ -117,8 +117,8 @@ public final class RemediationSpec {
     @Max(1_000)
     @Default("5")
     @JsonPropertyDescription("Number of repairs that may begin in windowSeconds; a pod's mark does not count. The next"
-            + " then waits for a new value of the annotation fusebox.dev/resume, or with replace for the"
-            + " window to pass. Each agent also counts its own restarts against it. 0 to 1000.")
+            + " then waits for a new value of the annotation fusebox.dev/resume, or with replace for the window to"
+            + " pass. Under fate RestartContainers, each agent has this budget for itself. 0 to 1000.")
     public Integer maxActions = 5;
 
     @Min(1)

@@ -18,14 +18,15 @@ public final class RepairsStatus {
     public Boolean exhausted = false;
 
     @Size(max = 1_000)
-    @JsonPropertyDescription("The repairs, newest first. All evictions after one burn under fate RestartPods are one.")
+    @JsonPropertyDescription("The recorded actions, newest first. One repair can have several, or cover several pods,"
+            + " as under fate RestartPods.")
     public List<Entry> actions = new ArrayList<>();
 
     /** One repair. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public static final class Entry {
         @Size(max = 63)
-        @JsonPropertyDescription("The same for every attempt at this repair.")
+        @JsonPropertyDescription("The same for every attempt at this action.")
         public String id = "";
 
         @Size(max = 63)
@@ -38,7 +39,7 @@ public final class RepairsStatus {
         public String uid = "";
 
         @Size(max = 40)
-        @JsonPropertyDescription("When the repair began.")
+        @JsonPropertyDescription("When the action began.")
         public String at = "";
     }
 }

@@ -47,8 +47,7 @@ public final class SuspectStatus {
     public Integer phiMilliAtVerdict;
 
     @Size(max = 16)
-    @JsonPropertyDescription(
-            "Observers whose votes count. Absent if the verdict is unconfirmed, or the pod reported its own failure.")
+    @JsonPropertyDescription("Observers whose votes count. Absent if there are none, or the verdict is unconfirmed.")
     public List<Voter> voters;
 
     @Size(max = 63)

@@ -48,7 +48,7 @@ public final class TimeLostStatus {
             "The rest of an interruption that ended with the last pod. It goes on if the same job gets new pods within ten minutes.")
     public Ongoing remainder;
 
-    @JsonPropertyDescription("Reported hangs that ended without a burn. They are no interruptions.")
+    @JsonPropertyDescription("Reported hangs that have ended, and are part of no interruption.")
     public Hangs hangs;
 
     /** Fields of a later release, which are written back as they were read. */
