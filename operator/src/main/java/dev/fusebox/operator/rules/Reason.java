@@ -34,7 +34,7 @@ public enum Reason {
     RESTART_MAY_STRAND(
             "init containers may fail at a restart, and Fusebox could not evict the pod then; set the chart's podActions.enabled"),
     REPAIR_DID_NOT_HELP(
-            "the pod's predecessor was evicted from the same node for the same fault, so this one stays; check the node"),
+            "the pod's predecessor was removed from the same node for the same fault, so this one stays; check the node"),
     CRASH_LOOP("the pod keeps crashing, and has passed no check since it was created or restarted; read its log"),
     MEMBER_STARTING(
             "the pod is starting, so Fusebox waits while its init containers run or its startup probe has time"),
@@ -60,28 +60,27 @@ public enum Reason {
     SERVER_STILL_ANSWERS(
             "the pod passes its readiness probe, and only its agent is known to be silent, so it stays; check that agent and the node's pod network"),
     NODE_HAS_LIVE_MEMBERS("a member on the node still answers, so the node is left alone; check its kubelet"),
-    OTHER_NODES_NOT_FINE("over a tenth of the nodes are silent, so none is touched; check the cluster's network"),
+    OTHER_NODES_NOT_FINE("over a tenth of the nodes are silent, so Fusebox waits; check the cluster's network"),
     NODE_PACING("Fusebox already holds as many running nodes as it may; repair one of them to go on"),
     OPERATOR_MAY_BE_CUT_OFF(
             "the operator hears too few agents or nodes, so the pod stays; check the network between them"),
-    MAY_RUN_UNPROTECTED(
-            "the pod has never reached the operator and may run unprotected, so it stays; check its network"),
+    MAY_RUN_UNPROTECTED("the pod's command may run unprotected, so the pod stays; check its network"),
     SHARED_CAUSE("most pods cannot reach each other, so new ones would not help; check the network policies"),
-    WITHIN_LOAD_TIME("the replica may still return, so Fusebox waits for as long as its last load took"),
+    WITHIN_LOAD_TIME("the replica may still return, so Fusebox waits for as long as a load may take, up to an hour"),
     OTHER_REPLICA_STARTING("another replica of the server ends or loads, so Fusebox waits for it up to an hour"),
     WOULD_END_WORKLOAD(
             "an eviction would end the workload, so the pod stays; let its failure policy ignore disruptions"),
-    BACKING_OFF("two new pods of this rank have not helped, so Fusebox waits up to an hour; check their events"),
+    BACKING_OFF("several new pods of this rank have not helped, so Fusebox waits up to an hour; check their events"),
     LEDGER_UNKNOWN("past repairs cannot be read or recorded, so none is made; see the operator's log"),
     BUDGET_EXHAUSTED("maxActions is used up; find the cause, then give the annotation fusebox.dev/resume a new value"),
     BUDGET_DELAYS("maxActions is used up, so Fusebox waits until an earlier repair is older than windowSeconds"),
-    TOO_SOON("the group has just had a repair, so Fusebox waits for minIntervalSeconds"),
+    TOO_SOON("the group has just had a repair, so Fusebox waits for at least minIntervalSeconds"),
     WARMING_UP("the leader is new, or has just regained the API server, so Fusebox waits up to a minute"),
     LOOP_LATE("the operator is overloaded, so Fusebox waits; give it more CPU"),
     KUBELET_RESTARTS("the kubelet restarts the pod's container, so Fusebox waits for up to three restarts"),
-    WITHIN_PATIENCE("the pod may still recover, so Fusebox waits for patienceSeconds"),
+    WITHIN_PATIENCE("Fusebox waits patienceSeconds for a failed pod to recover, and 5 s before it evicts a survivor"),
     LIVENESS_PROBE_FIRST("the pod's liveness probe may bring it back sooner, so Fusebox waits for that"),
-    WITHIN_FENCE_TIME("the pod's program may still run, so its forced deletion waits for the fence time"),
+    WITHIN_FENCE_TIME("the pod's program may still run, so Fusebox waits for its end or the fence time"),
     WITHIN_START_TIME(
             "the silent pod may return intact, so Fusebox waits for as long as its startup probe allows, up to ten minutes"),
     OTHER_MEMBER_STARTING(
@@ -91,13 +90,12 @@ public enum Reason {
     ANSWERS_LATE(
             "the pod is slow but answers, and may recover sooner than it would restart, so Fusebox waits ten minutes"),
     NOT_LEADING("another replica of the operator leads now, and decides again"),
-    READ_NOT_FRESH("a request failed or its object changed meanwhile, so Fusebox tries again"),
+    READ_NOT_FRESH("a request failed or the facts may have changed, so Fusebox decides again"),
     NODE_LEASE_HELD_BY_OTHER("another operator repairs the node, so Fusebox waits until it has finished"),
     NODE_LEASE_UNKNOWN("the node's lock in medik8s-leases is unavailable; set the chart's nodeActions.sharedLeases"),
     VOLUME_PINS_POD("a volume of the pod exists only on its node, so the pod stays there; repair the node"),
-    PDB_BLOCKED("a PodDisruptionBudget refuses the repair, so Fusebox keeps asking; check that budget"),
-    ADMISSION_REFUSED(
-            "an admission webhook or policy refuses the request, so Fusebox keeps asking; see the operator's log"),
+    PDB_BLOCKED("a PodDisruptionBudget refuses the repair; check that budget"),
+    ADMISSION_REFUSED("an admission webhook or policy refuses the request; see the operator's log"),
     RIGHTS_MISSING("the operator lacks the right; see the chart's values podActions and nodeActions"),
     TEMPLATE_MISSING("the remediationTemplate does not exist; create it in the operator's namespace"),
     RESTART_REFUSED("the pod's agent refuses the restart; see its log, or set podAction to Evict");

@@ -96,7 +96,7 @@ enum FailureRule implements Rule<JobFailure, Remedy> {
     },
 
     /**
-     * The program has failed as often as the user's {@code --restarts} or {@code --give-up-after} allows, so the job is
+     * The program's failures have reached the limit of {@code --restarts} or {@code --give-up-after}, so the job is
      * handed over. Otherwise the count would begin anew in each new pod.
      */
     OWN_LIMIT {
@@ -113,10 +113,10 @@ enum FailureRule implements Rule<JobFailure, Remedy> {
     },
 
     /**
-     * The job's time without progress is used up, and a hand-over has not helped, so the commands exit with the fatal
-     * code {@link HandOver#GIVEN_UP_CODE 119}. Otherwise a workload with retries for a year would spend them all on one
-     * bug. A limit of the user's keeps its own exit codes, and so does a program that may be saving work between its
-     * failures.
+     * The job's time without progress is used up, and its controller's restart has not helped, so the commands exit
+     * with the fatal code {@link HandOver#GIVEN_UP_CODE 119}. Otherwise a workload with retries for a year would spend
+     * them all on one bug. A limit of the user's keeps its own exit codes, and so does a program that may be saving
+     * work between its failures.
      */
     GIVEN_UP {
         @Override

@@ -44,8 +44,8 @@ enum MoveRule implements Rule<JobFailure, Remedy> {
     },
 
     /**
-     * A pod's node has the taint of a known health checker, or one that announces its removal, so the pod moves.
-     * Otherwise the job would load again only to lose that node. A pod that tolerates the taint is meant to stay.
+     * A pod's node has a known taint for a fault, for maintenance or for its removal, so the pod moves. Otherwise the
+     * job would load again only to lose that node. A pod that tolerates the taint is meant to stay.
      */
     NODE_TAINT {
         @Override
@@ -76,8 +76,8 @@ enum MoveRule implements Rule<JobFailure, Remedy> {
     },
 
     /**
-     * The job has failed, so a pod leaves a node that is cordoned or has an unknown taint. Otherwise the job would stay
-     * on a node that was closed because it is slow, or for that very fault. A node may be cordoned only to empty it, and
+     * The job has failed, so a pod leaves a node that a cordon or a taint has closed. Otherwise the job would stay on a
+     * node that was closed because it is slow, or for that very fault. A node may be cordoned only to empty it, and
      * Fusebox cannot reopen it if the pod finds no other. So a first failure is enough only if the job would leave the
      * node without Fusebox too.
      */
@@ -93,7 +93,7 @@ enum MoveRule implements Rule<JobFailure, Remedy> {
     },
 
     /**
-     * A pod has caused a second failure without progress, and may not move, so it is replaced once. Otherwise a fault
+     * A pod has caused a second failure without progress, and does not move, so it is replaced once. Otherwise a fault
      * in the pod itself, such as a dead mount or a leftover lock, would survive each restart of its command. On a
      * closed node it stays, because its successor could not come back.
      */

@@ -17,9 +17,10 @@ import java.util.Optional;
  */
 enum StuckJobRule implements Rule<StuckJobRule.Job, List<Replacement>> {
     /**
-     * The job has made progress, but shows no sign of life after a restart, so its pods are replaced, once. Otherwise
-     * it would wait for ever for a lock file that its last start has left in a container. The pods stay if the spec
-     * leaves restarts to a person, or if their eviction would make the workload fail.
+     * The job has made progress, but shows no sign of life after a restart, so its pods are replaced. That happens once
+     * until its next progress. Otherwise it would wait for ever for a lock file that its last start has left in a
+     * container. The pods stay if the spec leaves restarts to a person, or if their eviction would make the workload
+     * fail.
      */
     LIFELESS_RESTART {
         @Override
