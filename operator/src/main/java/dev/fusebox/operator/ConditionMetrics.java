@@ -49,7 +49,7 @@ record ConditionMetrics(
                 .register(registry);
         GaugeWithCallback.builder()
                 .name("fusebox_failuregroup_slowdown_ratio")
-                .help("The time of a job's step, divided by its usual time. Absent unless the job has become slower.")
+                .help("A job's time per step or collective, divided by the usual. Absent unless it has become slower.")
                 .labelNames("namespace", "group")
                 .callback(gauge -> states.get().stream()
                         .filter(group -> !group.selected().isEmpty())

@@ -18,11 +18,11 @@ record HistoryMetrics(PrometheusRegistry registry, String label, Supplier<Map<St
                 Cost::incidents);
         namespaces.counter(
                 "fusebox_namespace_lost_seconds_total",
-                "Duration of the interruptions of the namespace's groups. Rises after one has ended.",
+                "Duration of the interruptions of the namespace's jobs and replicas. Rises after one has ended.",
                 Cost::seconds);
         namespaces.counter(
                 "fusebox_namespace_lost_member_seconds_total",
-                "Duration of the interruptions of the namespace's groups, each multiplied by its members.",
+                "Duration of the interruptions of the namespace's jobs and replicas, each multiplied by its members.",
                 Cost::memberSeconds);
         HistoryMetrics nodes = new HistoryMetrics(registry, "node", history::byNode);
         nodes.counter(
@@ -31,7 +31,7 @@ record HistoryMetrics(PrometheusRegistry registry, String label, Supplier<Map<St
                 Cost::incidents);
         nodes.counter(
                 "fusebox_node_lost_member_seconds_total",
-                "Duration of the interruptions that a pod on the node caused, each multiplied by its group's members.",
+                "The node's share of the time that its pods have cost jobs and replicas, multiplied by their members.",
                 Cost::memberSeconds);
     }
 

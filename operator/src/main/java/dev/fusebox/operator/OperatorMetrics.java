@@ -47,12 +47,12 @@ final class OperatorMetrics implements AutoCloseable {
             .register(registry);
     private final Counter actions = Counter.builder()
             .name("fusebox_actions_total")
-            .help("Repairs that were carried out, by action and result.")
+            .help("Repairs that have ended, by action and result.")
             .labelNames("action", "result")
             .register(registry);
     private final Counter blocked = Counter.builder()
             .name("fusebox_actions_blocked_total")
-            .help("Repairs that a rule blocked for 10 s or more, by reason. Each is an event ActionSkipped.")
+            .help("Repairs that a rule has held up, by reason. Each is an event ActionSkipped.")
             .labelNames("reason")
             .register(registry);
     private final HTTPServer metrics;
@@ -150,7 +150,7 @@ final class OperatorMetrics implements AutoCloseable {
                 gauge -> hub.commandsWithoutGroup().forEach((namespace, count) -> gauge.call(count, namespace)));
         CounterWithCallback.builder()
                 .name("fusebox_status_writes_total")
-                .help("Writes of a FailureGroup's status to the API server.")
+                .help("Attempts to write a FailureGroup's status, apart from status.repairs.")
                 .callback(counter -> counter.call(groups.writes()))
                 .register(registry);
         gauge(
@@ -165,7 +165,7 @@ final class OperatorMetrics implements AutoCloseable {
                 g -> fuses(g, hub.all()));
         gauge(
                 "fusebox_failuregroup_members",
-                "Members of the group, by state: selected, or healthy (in this epoch and not failed).",
+                "Members of the group, by state: selected, or healthy (those that count for the condition Ready).",
                 List.of("namespace", "group", "state"),
                 gauge -> hub.all().forEach(group -> {
                     gauge.call(group.selected().size(), namespace(group), name(group), "selected");
@@ -178,7 +178,7 @@ final class OperatorMetrics implements AutoCloseable {
                 gauge -> hub.all().forEach(group -> gauge.call(group.epoch(), namespace(group), name(group))));
         gauge(
                 "fusebox_failuregroup_incident_epoch",
-                "The epoch of the newest incident, or 0. Absent after a job's stop.",
+                "The epoch of the newest incident, or 0. Absent if the last burn was only part of a job's stop.",
                 List.of("namespace", "group"),
                 gauge -> hub.all().forEach(group -> incidentEpoch(gauge, group)));
         gauge(
@@ -188,7 +188,7 @@ final class OperatorMetrics implements AutoCloseable {
                 gauge -> hub.all().forEach(group -> gauge.call(markedPods(group), namespace(group), name(group))));
         gauge(
                 "fusebox_failuregroup_last_repair_timestamp_seconds",
-                "When this leader last repaired a pod or node of the group, in seconds since 1970. Absent before that.",
+                "When this leader last repaired the group, except by MarkUnready, in Unix time. Absent before that.",
                 List.of("namespace", "group"),
                 gauge -> hub.all().forEach(group -> lastRepair(gauge, group)));
         gauge(
@@ -225,7 +225,7 @@ final class OperatorMetrics implements AutoCloseable {
                 gauge -> gauge.call(hub.heldNodes()));
         gauge(
                 "fusebox_bad_node",
-                "1 for each node that Fusebox holds because a pod of that group has failed there.",
+                "1 for each node that Fusebox has closed as bad for that group.",
                 List.of("node", "namespace", "group", "evidence"),
                 gauge -> hub.badNodes().forEach((node, mark) -> {
                     String[] key = mark.group().split("/", 2);

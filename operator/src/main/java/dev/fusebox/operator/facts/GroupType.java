@@ -14,7 +14,7 @@ public enum GroupType {
     CLUSTERED_SERVICE("ClusteredService"),
     /** Commands that need each other to get on: they run under {@code fusebox-run}, or are meant to finish. */
     DISTRIBUTED_JOB("DistributedJob"),
-    /** One replica of a model server under the profile serving, without {@code fusebox-run}. */
+    /** One replica of a model server without {@code fusebox-run}, as under the profile serving. */
     MODEL_REPLICA("ModelReplica");
 
     private final String text;

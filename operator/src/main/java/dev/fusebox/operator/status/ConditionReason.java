@@ -5,7 +5,7 @@ import dev.fusebox.operator.rules.Reason;
 
 /** Condition types and reasons, which people and tools wait for. docs/reference/status.md shows their comments. */
 final class ConditionReason {
-    /** The fuse is intact with enough healthy members, or no pod is wanted. */
+    /** The fuse is intact with enough healthy members, or the reason is ScaledToZero. */
     static final String READY = "Ready";
     /** The group is not Ready, but may get there without a person. */
     static final String RECONCILING = "Reconciling";
@@ -19,14 +19,14 @@ final class ConditionReason {
     static final String LINKS_HEALTHY = "LinksHealthy";
     /** The mode is Enforce, and a repair is due, or nothing is known to block one. */
     static final String REMEDIATION_ALLOWED = "RemediationAllowed";
-    /** So many members fail, or have just failed, that most repairs wait. */
+    /** So many members fail, or have just failed, that most repairs wait, but not those of {@code replace}. */
     static final String STORM_ACTIVE = "StormActive";
     /** The program does not hang, as far as the agents can see. */
     static final String APPLICATION_PROGRESSING = "ApplicationProgressing";
 
     /** Ready=True: the fuse is intact, with enough members. */
     static final String GROUP_INTACT = "GroupIntact";
-    /** Ready=False, MembersInjected=Unknown: the selector matches no pod, or all have ended or terminate. */
+    /** Ready=False, MembersInjected=Unknown: no live pod is selected; Ready with this reason is removed after 10 s. */
     static final String NO_PODS_SELECTED = "NoPodsSelected";
     /** Ready=False: the workload has gone, and the group is kept for its incidents. */
     static final String ENDED = "Ended";
@@ -54,7 +54,7 @@ final class ConditionReason {
     static final String ALL_INJECTED = "AllInjected";
     /** MembersInjected=False: the named pods run no agent, and are left out. */
     static final String AGENT_MISSING = "AgentMissing";
-    /** Ready=False, Reconciling=True, MembersInjected=False: members have failed, or have not joined. */
+    /** Ready=False, Reconciling=True, MembersInjected=False: members are unhealthy, gone, or have not joined. */
     static final String MEMBERS_MISSING = "MembersMissing";
     /** LinksHealthy=True: no link is known to be broken. */
     static final String ALL_LINKS = "AllLinksHealthy";
@@ -86,7 +86,7 @@ final class ConditionReason {
     static final String JOB_SLOWER = "JobSlower";
     /** ApplicationProgressing=True: the job has become slower, and the named pod is suspected. */
     static final String MEMBER_STRAGGLES = "MemberStraggles";
-    /** ApplicationProgressing=False: the job hangs, and waits for the named pods or ranks. */
+    /** ApplicationProgressing=False: the program hangs, and waits for the named pods or ranks. */
     static final String MEMBER_HANGS = "MemberHangs";
     /** ApplicationProgressing=Unknown: the agents have seen too little work in this epoch. */
     static final String LEARNING = "Learning";

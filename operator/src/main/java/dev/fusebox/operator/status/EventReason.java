@@ -17,10 +17,10 @@ public final class EventReason {
     /** Warning: a member's pod has ended in failure. */
     public static final String MEMBER_FAILED = "MemberFailed";
 
-    /** Normal: a member has left as planned. */
+    /** Normal: a member's pod is being deleted, or has finished. */
     public static final String MEMBER_LEFT = "MemberLeft";
 
-    /** Warning: Fusebox leaves the commands to their controller. */
+    /** Warning: Fusebox hands the job over, or steps aside. */
     public static final String STEPPED_ASIDE = "SteppedAside";
 
     /** Warning: {@code fusebox-run} has left out an option. */
@@ -89,7 +89,7 @@ public final class EventReason {
     /** Warning: the group has a value that this operator does not know. */
     public static final String UNKNOWN_VALUE = "UnknownValue";
 
-    /** Warning: the operator has disconnected an agent that sent too many invalid messages. */
+    /** Warning: the operator has disconnected an agent that sent too many invalid or excess messages. */
     public static final String REPORTER_QUARANTINED = "ReporterQuarantined";
 
     /** Warning: the namespace has more StatefulSets or Deployments than the operator reads. */

@@ -2,7 +2,7 @@ package dev.fusebox.operator.status;
 
 /** The public reasons of problems that no condition has. docs/reference/status.md shows their comments. */
 final class ProblemReason {
-    /** Error or Warning: the group is Ready, but a member has failed, is missing or is starting. */
+    /** Error or Warning: the group is Ready, but has fewer healthy members than it should. */
     static final String INCOMPLETE = "Incomplete";
     /** Error: the condition MembersInjected has the reason MembersMissing. */
     static final String MEMBERS_NOT_JOINED = "MembersNotJoined";
@@ -38,9 +38,9 @@ final class ProblemReason {
     static final String OPTION_IGNORED = "OptionIgnored";
     /** Warning: a setting has no effect in this group. */
     static final String SETTING_IGNORED = "SettingIgnored";
-    /** Warning: Fusebox does not see all ranks, so {@code burnWhenLifelessAfterSeconds} ends no hang. */
+    /** Warning: Fusebox cannot see what all ranks do, so {@code burnWhenLifelessAfterSeconds} ends no hang. */
     static final String HANGS_NOT_RESTARTED = "HangsNotRestarted";
-    /** Warning: a pause has outlasted the limit for a lifeless job, but shows a sign of life. */
+    /** Warning: a pause has outlasted the limit for a lifeless job, but a member seems alive or does not report. */
     static final String RESTART_HELD_BACK = "RestartHeldBack";
 
     private ProblemReason() {}

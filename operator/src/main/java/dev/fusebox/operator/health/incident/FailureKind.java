@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public enum FailureKind {
     /** A signal killed a process, or connections to the agent's port are refused. */
     KILLED,
-    /** A command, a container or the pod has failed. */
+    /** A command, a container or the pod has failed, or a lifeline has closed. */
     CRASHED,
     /** The pod's kernel accepts connections, but its agent does not answer. */
     FROZEN,
@@ -27,15 +27,15 @@ public enum FailureKind {
     CUT_OFF,
     /** The pod does not answer, and no peer has reported how its connections fail. */
     UNREACHABLE,
-    /** The job made no progress. */
+    /** The program made no progress. */
     HUNG,
     /** The application has failed its check, or the agent alone was terminated. */
     UNHEALTHY,
-    /** Only some of its peers reached the pod. */
+    /** The pod runs, but its link to some or all of its peers is broken. */
     LINK_BROKEN,
     /** The member left, or its pod or node was deleted. */
     LEFT,
-    /** Nothing failed: the commands restarted to take in a new member. */
+    /** The commands restarted to take in a member that had joined. */
     JOINED,
     /** An application asked for the epoch to end. */
     REQUESTED,

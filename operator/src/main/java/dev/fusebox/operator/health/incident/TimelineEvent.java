@@ -19,19 +19,19 @@ public enum TimelineEvent {
     HANG_REPORTED,
     /** The epoch ended, and the first agent notified its application. */
     FIRST_NOTIFIED,
-    /** The last surviving member notified its application. */
+    /** Of the surviving members that reported in time, the last notified its application. */
     LAST_NOTIFIED,
     /** The operator learnt that the epoch had ended. */
     RECORDED,
     /** The failed pod was marked unready, and so left its Services. */
     LEFT_SERVICES,
-    /** The failed pod of a service left its Services without a mark: it turned unready, or was deleted. */
+    /** The operator saw that the failed pod of a service was unready or deleted, without a mark. */
     UNREADY,
     /** The commands in the surviving pods had ended. */
     COMMANDS_ENDED,
     /** The operator had carried out a repair, such as an eviction. */
     REPAIRED,
-    /** The pod that had left its Services was ready again. */
+    /** The marked pod was ready again. */
     BACK_IN_SERVICES,
     /** The next epoch began to form. */
     NEXT_EPOCH,
@@ -39,7 +39,7 @@ public enum TimelineEvent {
     INTACT,
     /** The group had all its pods again, and all were healthy members. */
     WHOLE,
-    /** The supervisor ran its command again in every pod. */
+    /** The supervisors of all members ran their commands again. */
     COMMANDS_STARTED,
     /** A job that reports no training steps worked again, as its PyTorch processes or its network traffic showed. */
     FIRST_PROGRESS,

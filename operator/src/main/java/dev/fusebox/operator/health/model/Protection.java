@@ -71,11 +71,11 @@ public record Protection(
         REPLACE,
         /** The node is closed to new pods, and the pod is replaced on another. */
         MOVE,
-        /** Recovery is left to a person, a controller or Kubernetes' own slow eviction. */
+        /** Recovery waits for a person, a controller, Kubernetes' own slow eviction, or the fault's end. */
         WAIT,
         /** The other members are notified, and no recovery is promised. */
         NOTIFY,
-        /** The fault is reported, and no recovery is promised. */
+        /** The fault is reported if Fusebox can see it, and no recovery is promised. */
         REPORT,
         /** Fusebox does not diagnose the fault. */
         UNNOTICED,

@@ -102,13 +102,11 @@ public record RemediationView(
             PDB_BLOCKED,
             /** A rule has blocked the repair of a failed member for a long time. */
             REPAIR_BLOCKED,
-            /**
-             * A failure has stopped the group, and under spec.reform Manual it starts again only when a person says so.
-             */
+            /** The fuse has burnt, and under spec.reform Manual the next epoch waits for a person. */
             REFORM_MANUAL,
             /** Members do not start, as when their pods fit no node or are not created. */
             MEMBERS_CANNOT_START,
-            /** A failed pod's replacement is delayed, or does not come up. */
+            /** A pod's replacement is delayed, or does not come up. */
             REPLACEMENTS_CANNOT_START,
             /** The command keeps failing without progress. */
             REPEATED_FAILURE,
