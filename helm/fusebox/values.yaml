@@ -4,11 +4,11 @@
 # failure and notify their applications.
 replicas: 2
 
-# Whether replicas elect a leader, by a Lease in this namespace. It can be false only with a single replica. An upgrade
-# then stops the old pod before it starts the new one.
+# Whether replicas elect a leader, by a Lease in this namespace. It can be false only with at most one replica. An
+# upgrade then stops the old pod before it starts the new one.
 leaderElection: true
 
-# Whether a FlowSchema gives that Lease priority on an overloaded API server.
+# Whether a FlowSchema gives that Lease priority on an overloaded API server. With watchNamespaces it needs nodeFacts.
 flowSchema:
   enabled: true
 
@@ -34,20 +34,22 @@ groupsByLabel:
 unattended:
   # The namespaces in which the profile unattended takes effect; elsewhere it behaves as training. For their groups with
   # remediation.replace, the operator may evict and delete pods, and taint nodes. Other groups' rights stay the same.
-  # A job can make a healthy node look bad, so list only namespaces that you trust. They must exist and be watched.
+  # A job can make a healthy node look bad, so list only namespaces that you trust. They must be watched, and
+  # without podActions.enabled they must exist.
   namespaces: []
 
 podActions:
-  # Whether the operator may take failed pods out of their Services, and evict and delete pods, for FailureGroups in
-  # mode Enforce that ask for it. A restart in place needs no such right, but the eviction that can take its place does.
-  # The chart then also installs a ValidatingAdmissionPolicy that limits the operator's changes to a pod's status.
+  # Whether the operator may take failed pods out of their Services, and evict and delete pods, for any FailureGroup in
+  # mode Enforce that asks for it. podAction Restart needs this for a pod with init containers other than sidecars, and
+  # where it falls back to an eviction. A ValidatingAdmissionPolicy then limits the operator's changes to a pod's
+  # status.
   enabled: false
 
 nodeActions:
   # Whether the operator may cordon, taint and mark nodes, for FailureGroups that ask for it.
   enabled: false
   # The namespaces whose FailureGroups may ask for that; enabled needs at least one. List only those that you trust,
-  # because they may also act on a live node (spec.remediation.nodeConditions). "*" lets all watched namespaces act on
+  # because they may also act on a live node, by nodeConditions or replace. "*" lets all watched namespaces act on
   # dead nodes, and none on live ones.
   namespaces: []
   # Resources of the remediation templates that FailureGroups may name, such as
@@ -57,9 +59,9 @@ nodeActions:
   # Whether the operator shares the Leases in the namespace medik8s-leases with other operators that repair nodes. If
   # that namespace exists, set true, or most repairs wait. If it does not, leave false, or the installation fails.
   sharedLeases: false
-  # Whether a node that pods have left after failures stays the scheduler's last choice, by a PreferNoSchedule taint that
-  # steers the pods of all tenants. It applies to unattended.namespaces too. With false, the operator removes these
-  # taints, and still records failures and closes bad nodes for a time.
+  # Whether a bad or slow node can become the scheduler's last choice, by a PreferNoSchedule taint that steers the pods
+  # of all tenants. It applies to unattended.namespaces too. With false, the operator removes these taints, and
+  # still records failures and closes bad nodes for a time.
   avoidBadNodes: true
 
 identity:
@@ -95,11 +97,12 @@ agentImage:
 
 # The agent's container, in injected pods and in the snippet.
 agent:
-  # Where agents listen for each other. Change it if another program in the pod, or on the host's network, uses 7946.
+  # Where agents listen for each other; fusebox-run can take the next port. Change it if another program in the pod, or
+  # on the host's network, uses either.
   peerPort: 7946
   # Whether the agent's exit code may restart all containers of the pod in place. auto means from Kubernetes 1.36 on.
   # Set false while nodes are older than that, or if beta features are off: such nodes accept no pod with this rule. To
-  # switch it off for one pod or namespace, use the label fusebox.dev/restart-in-place=false.
+  # have injection omit it for one pod or namespace, use the label fusebox.dev/restart-in-place=false.
   restartInPlace: auto
   # No CPU limit: a throttled agent cannot tell its own stall from a silent peer.
   resources:
@@ -108,16 +111,16 @@ agent:
       memory: 96Mi
     limits:
       memory: 128Mi
-  # The CPU limit of an injected agent if all other containers have one, and the pod has no spec.resources. In a
-  # Guaranteed pod it is the request too.
+  # Unless resources has a CPU limit, an injected agent gets this one if all other containers have one, and the pod has
+  # no spec.resources. In a Guaranteed pod it is the request too; in others it is left out if it is below the request.
   cpuLimit: 250m
 
 # Whether the ConfigMap's sidecar leaves out its user ID, as OpenShift requires. auto detects OpenShift.
 openShift: auto
 
-# Whether admission can add the agent to new pods with the label fusebox.dev/inject: "true", or in a namespace with it:
-# on, off or auto. auto needs Kubernetes 1.36 and cluster-wide rights. With 1.34 or 1.35, on needs the feature gate
-# MutatingAdmissionPolicy and its beta API. The value "false", on the pod or its namespace, keeps the agent out.
+# Whether admission can add the agent to new pods by the labels fusebox.dev/inject and fusebox.dev/group: on, off or
+# auto. auto needs Kubernetes 1.36 and cluster-wide rights. With 1.34 or 1.35, on needs the feature gate
+# MutatingAdmissionPolicy and its beta API. fusebox.dev/inject=false, on the pod or its namespace, keeps the agent out.
 injection: auto
 
 # Names of Secrets with registry credentials, for the operator and for injected pods: [{name: my-registry}]. Each
@@ -153,7 +156,7 @@ networkPolicy:
   # Whether a NetworkPolicy closes the operator's ports, except 7443 and, with metrics, 9090.
   enabled: false
 
-# The operator's heap and its limit of agents grow with limits.memory: 160 MiB and 5000 agents for each 384Mi.
+# From 384Mi up, the operator's heap and its limit of agents grow with limits.memory: 160 MiB and 5000 for each 384Mi.
 resources:
   requests:
     # On a busy node the operator gets only this share of a core. With much less it answers agents too late.
