@@ -98,13 +98,16 @@ in the next epoch.
   --lightning        set NODE_RANK, MASTER_ADDR, MASTER_PORT too, for Lightning with several devices in a pod
   --master-port N    the MASTER_PORT (29500); a group by label keeps the controller's by default
   --openmpi          set OMPI_COMM_WORLD_RANK, _SIZE and so on too
-  --restarts N       how often to start the command again after it has failed itself (5)
-  --give-up-after N  end the job with exit code 123 after N failures in a row with one exit code at one step (never)
-  --grace TIME       time from a burn until SIGKILL; SIGTERM may wait for a save (5s)
+  --restarts N       how often to start the command again after it has failed itself; a run of 10m resets the count (5)
+  --give-up-after N  end the job with exit code 123 after N failures in a row with one exit code at one reported
+                     step (never)
+  --grace TIME       time from a burn until SIGKILL, unless the pod terminates or --save-within applies; SIGTERM may
+                     wait for a save (5s)
   --save-within TIME on a drain, eviction or scale change, all members get SIGTERM and this time to save, and start
                      again whatever their exit code (off)
-  --sigterm-all      send that SIGTERM to every process of the command, also to the workers of a program
-  --wait TIME        how long to wait for the group to be intact, in each epoch (10m)
+  --sigterm-all      after a burn, send SIGTERM to every process of the command, also to the workers of a program
+  --wait TIME        how long to wait for the group to be intact, in each epoch; some waits, as for a command that
+                     is still ending, do not count (10m)
   --wait-for-all=false
                      when the command is done, exit without waiting up to --wait for the others, and for their restarts
   --warm             keep a second Python process with the same libraries imported, which takes over after a burn
@@ -112,11 +115,12 @@ in the next epoch.
   --on-join WHAT     when a member joins late: burn starts all again with it (default), continue leaves them running
   --watch-ranks      load a probe into each PyTorch process, so that a hang names the rank, whatever the transport
   --fail-with-rank   fail the command once a rank of PyTorch or JAX dies or raises, unless torchrun will restart it
-  --on-hang COMMAND  run this shell command when the group waits for this pod; $FUSEBOX_PID is the process that hangs
+  --on-hang COMMAND  run this shell command for up to 10s when a hang names this pod; $FUSEBOX_PID is the process
+                     that seems to hang
   --error-lines N    copy N last lines of standard error (1 KiB at most) and the output of --on-hang into the group's
                      status and the other pods' logs; with 0, they stay in this pod's log (0)
   --agent-wait TIME  how long to wait for the agent's first answer (5s)
-  --agent-optional   if no agent answers, run the command alone
+  --agent-optional   if no agent answers at the start, run the command alone
   --members HOSTS    outside Kubernetes: the job's hosts by rank, as a list (a,b,c) or a hostfile's path (./hosts);
                      starts the agent that FUSEBOX_AGENT names, or fusebox-agent from the PATH
   --self HOST        which of --members this host is, if several are addresses of this machine

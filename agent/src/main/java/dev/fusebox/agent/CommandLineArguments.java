@@ -35,7 +35,7 @@ final class CommandLineArguments {
                             "DIR",
                             "With --operator: folder with the pod's token and the CA certificates. Default: /var/run/secrets/fusebox.dev."))
             .addOption(withValue("tls", "DIR", "With --roster: folder with this member's tls.key, tls.crt and ca.crt."))
-            .addOption(flag("events", "Print a line \"EV <nanoTime> <event> <member>\" for each notice."))
+            .addOption(flag("events", "Print \"EV <nanoTime> <event> <member>\" for member changes and burns."))
             .addOption(flag(
                     "restart-in-place",
                     "Allow restarts in place. The pod needs a rule that restarts all its containers when this agent"
@@ -47,11 +47,11 @@ final class CommandLineArguments {
             .addOption(withValue(
                     "state-dir",
                     "DIR",
-                    "Private folder for state. Default: /var/lib/fusebox in Kubernetes, else none is kept."))
+                    "Private folder for state. Default: /var/lib/fusebox with --operator, else none is kept."))
             .addOption(withValue(
                     "files-dir",
                     "DIR",
-                    "Folder that shows the group as files. Default: /var/run/fusebox in Kubernetes, else none."))
+                    "Folder that shows the group as files. Default: /var/run/fusebox with --operator, else none."))
             .addOption(withValue(
                     "peer-port",
                     "PORT",

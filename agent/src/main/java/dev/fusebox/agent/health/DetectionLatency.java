@@ -19,7 +19,7 @@ public final class DetectionLatency implements NoticeListener {
 
     void writeTo(MetricsText text) {
         String name = "fusebox_detection_latency_seconds";
-        text.head(name, "histogram", "Time from the first suspicion of a failed member to notifying the application.");
+        text.head(name, "histogram", "Time from this agent's first suspicion of a member to the burn that it causes.");
         text.samples(name, latencies);
     }
 }

@@ -10,15 +10,15 @@ public enum Trigger {
     HANG,
     /** A command under {@code fusebox-run} failed. */
     COMMAND_FAILED,
-    /** A command under {@code fusebox-run} failed because it had lost a peer. */
+    /** A command under {@code fusebox-run} failed with the signs of a lost peer. */
     COMMAND_LOST_PEER,
     /** {@code fusebox-run} ended its command, because the lease had expired. */
     AGENT_LOST,
-    /** A member joined. */
+    /** A member under {@code fusebox-run} joined late, or came back after a leave. */
     JOINED,
-    /** The subject's pod ends as planned or is no longer selected, and the job needs its rank or saves first. */
+    /** The subject is told to end or is taken out of the group, and the job needs its rank or saves first. */
     DEPARTS,
-    /** The subject saw another pod end, and all members save. */
+    /** The subject saw another member go, and all members save. */
     OTHER_DEPARTS,
     /** The ranks may have changed before a command started, or a command that had stepped aside has ended. */
     MEMBERS_CHANGED,
