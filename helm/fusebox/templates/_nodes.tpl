@@ -1,4 +1,4 @@
-{{/* The annotations that the operator writes on nodes, as a JSON list. Each names the groups for which it did. */}}
+{{/* The annotations of nodes that the cleanup may remove, as a JSON list. Each names the groups for which it was written. */}}
 {{- define "fusebox.nodeMarks" -}}
 ["fusebox.dev/cordoned-by", "fusebox.dev/record", "fusebox.dev/was-bad"]
 {{- end }}
@@ -6,7 +6,7 @@
 {{/* Not empty if a node has a mark for a group of a watched namespace. Empty without a cluster, as in helm template. */}}
 {{- define "fusebox.hasMarkedNodes" -}}
 {{- if .Values.nodeFacts.enabled }}
-{{- $keys := fromJsonArray (include "fusebox.nodeMarks" .) }}
+{{- $keys := append (fromJsonArray (include "fusebox.nodeMarks" .)) "fusebox.dev/remediated-by" }}
 {{- $watched := printf `(^|")(%s)/` (join "|" (.Values.watchNamespaces | default (list "[a-z0-9-]+"))) }}
 {{- range (lookup "v1" "Node" "" "").items }}
 {{- range $key, $value := .metadata.annotations }}

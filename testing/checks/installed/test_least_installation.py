@@ -17,6 +17,7 @@ from driver.waiting import WAIT_SECONDS
 AS_OPERATOR = "--as=system:serviceaccount:fusebox-system:fusebox-operator"
 OF_CORDON, OF_TAINT = "default/train/id", "default/train/id.taint"
 OF_AVOIDANCE = "default/train/avoid.taint"
+REMEDIATED = "fusebox.dev/remediated-by"
 VALUES = "--set=unattended.namespaces={default},injection=off,crds.enabled=false"
 AS_CLEANUP = "--as=system:serviceaccount:fusebox-system:fusebox-cleanup"
 UPGRADE = ["helm", "upgrade", "fusebox", "helm/fusebox", SYSTEM, VALUES]
@@ -114,7 +115,10 @@ def test_revoked_grant_leaves_the_right_to_remove_marks_until_none_is_left(serve
         assert keeps_right()
         until("the stricter policy", lambda: "may set no taint" in refusal(server, node(), closed))
         assert refusal(server, closed, node()) == refusal(server, node(OF_CORDON, cordoned=True), node()) == ""
-        assert refusal(server, node(), recorded(None)) == ""
+        remediated = recorded("default/train/id fence.example/v1/FenceTemplate/reboot", REMEDIATED)
+        assert refusal(server, remediated, recorded(None)) == ""
+        assert keeps_right()
+        assert refusal(server, node(), recorded(None, REMEDIATED)) == ""
         assert not keeps_right()
     finally:
         server.output(*UPGRADE)
