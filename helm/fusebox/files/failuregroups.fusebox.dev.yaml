@@ -256,8 +256,8 @@ spec:
                         type: "integer"
                       burnWhenLifelessAfterSeconds:
                         description: "The time without a sign of life after which\
-                          \ the fuse may burn, if some rank waits. A pause that visibly\
-                          \ works may take any time. Needs fusebox-run --watch-ranks\
+                          \ the fuse may burn, if some rank waits. It does not limit\
+                          \ a pause that visibly works. Needs fusebox-run --watch-ranks\
                           \ in all pods. The limit grows with the job's own silent\
                           \ pauses, and with a raised collective timeout. 1 to 86400\
                           \ s, or 0 for never."
@@ -282,14 +282,14 @@ spec:
                     type: "integer"
                   indirectProbes:
                     default: 3
-                    description: "Number of helpers that probe a suspected member\
-                      \ for an observer. 0 to 10."
+                    description: "The most helpers that probe a suspected member for\
+                      \ an observer. 0 to 10."
                     maximum: 10.0
                     minimum: 0.0
                     type: "integer"
                   observersPerMember:
                     default: 5
-                    description: "Number of members that watch each member, from other\
+                    description: "The most members that watch one member, from other\
                       \ nodes if possible. 1 to 16."
                     maximum: 16.0
                     minimum: 1.0
@@ -297,7 +297,8 @@ spec:
                   onLinkFailure:
                     default: "Tolerate"
                     description: "Whether the fuse burns if only some observers cannot\
-                      \ reach a member."
+                      \ reach a member. Under Tolerate, it can still burn if several\
+                      \ keep missing it through their helpers too."
                     enum:
                     - "Burn"
                     - "Tolerate"
@@ -331,8 +332,8 @@ spec:
                       \ before it is declared failed; at least 1500 ms on a bad link.\
                       \ It grows, up to 16 s, for a member that answered right after\
                       \ such a verdict. With fusebox-run, 250 counts as unset, and\
-                      \ becomes 10000, or unresponsiveTimeoutMilliseconds if that\
-                      \ is shorter. 50 to 60000 ms."
+                      \ becomes unresponsiveTimeoutMilliseconds, kept within 250 to\
+                      \ 10000. 50 to 60000 ms."
                     maximum: 60000.0
                     minimum: 50.0
                     type: "integer"
@@ -367,8 +368,8 @@ spec:
                     \ >= self.heartbeatIntervalMilliseconds"
               elastic:
                 description: "Whether a group with fusebox-run may run with as few\
-                  \ as two pods when minMembers is 2. A larger minMembers is always\
-                  \ enough."
+                  \ as two pods when minMembers is 2. It has no effect with a larger\
+                  \ minMembers."
                 type: "boolean"
               fate:
                 default: "Notify"
@@ -379,10 +380,11 @@ spec:
                   \ survivors one by one before the next epoch, respecting PodDisruptionBudgets;\
                   \ that costs one of maxActions, and is given up after 90 s without\
                   \ progress. Both skip opted-out, JobSet and LeaderWorkerSet pods,\
-                  \ and need remediation.mode Enforce, no pauseRequests and budget\
-                  \ left, or they act as Notify. A restart in place runs init containers\
-                  \ again, and under restartPolicy OnFailure counts against a Job's\
-                  \ backoffLimit once per container."
+                  \ and act as Notify if blocked, as by a remediation.mode other than\
+                  \ Enforce, pauseRequests, a spent budget, or a missing restart rule\
+                  \ or right. A restart in place runs init containers again, and under\
+                  \ restartPolicy OnFailure counts against a Job's backoffLimit once\
+                  \ per container."
                 enum:
                 - "None"
                 - "Notify"
@@ -467,8 +469,8 @@ spec:
                     description: "Number of repairs that may begin in windowSeconds;\
                       \ a pod's mark does not count. The next then waits for a new\
                       \ value of the annotation fusebox.dev/resume, or with replace\
-                      \ for the window to pass. Each agent also counts its own restarts\
-                      \ against it. 0 to 1000."
+                      \ for the window to pass. Under fate RestartContainers, each\
+                      \ agent has this budget for itself. 0 to 1000."
                     maximum: 1000.0
                     minimum: 0.0
                     type: "integer"
@@ -666,8 +668,8 @@ spec:
                   rule: "self.nodeAction == 'RemediationTemplate' || !has(self.remediationTemplate)"
               selector:
                 description: "Pods of this namespace that belong to the group. A pod\
-                  \ may be in several groups. Cannot be changed, except that the label\
-                  \ fusebox.dev/ended ends the group for good."
+                  \ may be in several groups. The selector can change only to get\
+                  \ fusebox.dev/ended in matchLabels, which ends the group for good."
                 properties:
                   matchExpressions:
                     description: "Further requirements on labels; all must hold. At\
@@ -895,11 +897,12 @@ spec:
                 type: "object"
               incidents:
                 description: "The five newest burns, newest first. Under reform Automatic,\
-                  \ those from a stop of the whole job are left out."
+                  \ those that Fusebox traces to a stop of the whole job are left\
+                  \ out."
                 items:
                   properties:
                     action:
-                      description: "The repair, or None."
+                      description: "The latest repair for it, or None."
                       maxLength: 63
                       type: "string"
                     at:
@@ -922,8 +925,8 @@ spec:
                       minimum: 1.0
                       type: "integer"
                     firstError:
-                      description: "Under fusebox-run: the error of the command that\
-                        \ failed first."
+                      description: "Under fusebox-run: the error that Fusebox takes\
+                        \ for the cause, or for which it gives up."
                       properties:
                         errorLines:
                           description: "A summary of the error, or its last lines."
@@ -959,7 +962,7 @@ spec:
                           type: "integer"
                       type: "object"
                     how:
-                      description: "How the members failed, as one word, such as Killed,\
+                      description: "How the epoch ended, as one word, such as Killed,\
                         \ Frozen, Silent or Hung."
                       maxLength: 63
                       type: "string"
@@ -1021,8 +1024,8 @@ spec:
                       maxLength: 63
                       type: "string"
                     resumedStep:
-                      description: "The first step that an application reported in\
-                        \ a later epoch."
+                      description: "The first step that an application reported after\
+                        \ this burn, and before the next."
                       maximum: 9.007199254740991E15
                       minimum: 0.0
                       type: "integer"
@@ -1046,8 +1049,8 @@ spec:
                       maxItems: 32
                       type: "array"
                     timeline:
-                      description: "What was observed from the failure to the first\
-                        \ step after it, in the order of time."
+                      description: "What was observed of the failure and the recovery,\
+                        \ in the order of time."
                       items:
                         properties:
                           event:
@@ -1149,7 +1152,8 @@ spec:
                 type: "object"
                 x-kubernetes-map-type: "atomic"
               lastAction:
-                description: "The newest repair that was carried out or given up."
+                description: "The operator's newest repair that has a result. A pod's\
+                  \ mark does not count."
                 properties:
                   action:
                     description: "Restart, Evict, Delete, ForceDelete, Cordon, Taint\
@@ -1165,7 +1169,7 @@ spec:
                     maxLength: 63
                     type: "string"
                   result:
-                    description: "How it ended."
+                    description: "Done, TargetGone or Disobeyed."
                     maxLength: 63
                     type: "string"
                 type: "object"
@@ -1179,13 +1183,15 @@ spec:
                 description: "Numbers of members by state."
                 properties:
                   healthy:
-                    description: "Members that take part in this epoch, are connected\
-                      \ to the operator, have not failed and are not starting."
+                    description: "Members of this epoch that are connected to the\
+                      \ operator, and show no problem, such as a failure or an unfinished\
+                      \ start."
                     maximum: 100000.0
                     minimum: 0.0
                     type: "integer"
                   reporting:
-                    description: "Pods whose agents are connected to the operator."
+                    description: "Selected pods whose agents are connected to the\
+                      \ operator."
                     maximum: 100000.0
                     minimum: 0.0
                     type: "integer"
@@ -1196,8 +1202,8 @@ spec:
                     minimum: 0.0
                     type: "integer"
                   suspected:
-                    description: "Members that were declared failed, counted up to\
-                      \ 32; see suspects."
+                    description: "Members that were declared failed, and are not yet\
+                      \ back, ending or gone. Counted up to 32."
                     maximum: 100000.0
                     minimum: 0.0
                     type: "integer"
@@ -1209,7 +1215,7 @@ spec:
                 type: "integer"
               pace:
                 description: "How fast the job works, beside its own past. Absent\
-                  \ until it has worked for a while."
+                  \ until its steps or collectives have been counted for a while."
                 properties:
                   leftNodes:
                     description: "For the operator's next leader: the suspected nodes\
@@ -1240,8 +1246,8 @@ spec:
                     minimum: 0.0
                     type: "integer"
                   slowdown:
-                    description: "Present once the job has been 5 % slower for half\
-                      \ an hour."
+                    description: "The present slowdown. It shows after half an hour\
+                      \ at least 5 % slower than usual."
                     properties:
                       lostSeconds:
                         description: "The time that it has cost so far."
@@ -1294,8 +1300,8 @@ spec:
                     maxItems: 8
                     type: "array"
                   trains:
-                    description: "True if the job makes backward passes, so that a\
-                      \ time without any is an evaluation."
+                    description: "True once watched ranks show backward passes. A\
+                      \ time without any then counts as an evaluation."
                     type: "boolean"
                   unit:
                     description: "What is counted: Step, or Collective if the job\
@@ -1349,8 +1355,8 @@ spec:
                 maxItems: 16
                 type: "array"
               protection:
-                description: "What each kind of fault would do. It is written together\
-                  \ with problems."
+                description: "What each kind of fault would do. It can lag behind\
+                  \ the pods until the group is healthy."
                 properties:
                   agentVersions:
                     description: "The agents' versions, distinct and sorted. At most\
@@ -1415,7 +1421,7 @@ spec:
                 type: "object"
               recovery:
                 description: "The job's latest attempts, from which the operator chooses\
-                  \ the next step of its recovery."
+                  \ the next rung of its recovery."
                 properties:
                   attempts:
                     description: "Up to 16 attempts, oldest first: the latest, and\
@@ -1442,7 +1448,7 @@ spec:
                           minimum: 0.0
                           type: "integer"
                         exitCode:
-                          description: "The exit code of the first error."
+                          description: "The exit code of the error; 0 if none is known."
                           maximum: 2.147483647E9
                           minimum: 0.0
                           type: "integer"
@@ -1456,18 +1462,17 @@ spec:
                             \ the run."
                           type: "boolean"
                         next:
-                          description: "The step that followed: Restart, NewPod, AnotherNode\
+                          description: "The rung that followed: Restart, NewPod, AnotherNode\
                             \ or HandOver."
                           maxLength: 63
                           type: "string"
                         node:
-                          description: "The node of the pod that alone has caused\
-                            \ the end."
+                          description: "The node that alone is suspected of having\
+                            \ caused the end."
                           maxLength: 253
                           type: "string"
                         pod:
-                          description: "A hash of the pod that alone has caused the\
-                            \ end."
+                          description: "A hash of the suspected pod on that node."
                           maxLength: 16
                           type: "string"
                         rank:
@@ -1480,7 +1485,8 @@ spec:
                           minimum: 0.0
                           type: "integer"
                         seconds:
-                          description: "How long the commands ran."
+                          description: "How long the commands ran; an estimate if\
+                            \ the operator's leader changed."
                           maximum: 9.007199254740991E15
                           minimum: 0.0
                           type: "integer"
@@ -1510,12 +1516,13 @@ spec:
                     maxLength: 600
                     type: "string"
                   renewed:
-                    description: "Whether a lifeless job has got new pods since its\
-                      \ last progress."
+                    description: "Whether Fusebox has begun to replace all pods of\
+                      \ a lifeless job since its last progress."
                     type: "boolean"
                   waitedMinutes:
                     description: "How long the commands have waited for an epoch with\
-                      \ nothing under way, since their last run or hand-over."
+                      \ nothing under way. A run, a hand-over or new pods for all\
+                      \ reset it."
                     maximum: 2.147483647E9
                     minimum: 0.0
                     type: "integer"
@@ -1525,8 +1532,8 @@ spec:
                   \ are checked."
                 properties:
                   actions:
-                    description: "The repairs, newest first. All evictions after one\
-                      \ burn under fate RestartPods are one."
+                    description: "The recorded actions, newest first. One repair can\
+                      \ have several, or cover several pods, as under fate RestartPods."
                     items:
                       properties:
                         action:
@@ -1535,11 +1542,11 @@ spec:
                           maxLength: 63
                           type: "string"
                         at:
-                          description: "When the repair began."
+                          description: "When the action began."
                           maxLength: 40
                           type: "string"
                         id:
-                          description: "The same for every attempt at this repair."
+                          description: "The same for every attempt at this action."
                           maxLength: 63
                           type: "string"
                         uid:
@@ -1584,14 +1591,14 @@ spec:
                 type: "object"
               step:
                 description: "The lowest step that the members' applications report.\
-                  \ Updated every 30 s; absent unless the fuse is intact. An ended\
-                  \ group keeps its last value."
+                  \ Updated about every 30 s; absent unless the fuse is intact, or\
+                  \ was when the group ended."
                 maximum: 9.007199254740991E15
                 minimum: 0.0
                 type: "integer"
               suspects:
-                description: "Failed members that are not yet back, ending or gone.\
-                  \ At most 32."
+                description: "Members that were declared failed, and are not yet back,\
+                  \ ending or gone. At most 32; none in a pair with a broken link."
                 items:
                   properties:
                     action:
@@ -1675,8 +1682,8 @@ spec:
                       maxLength: 63
                       type: "string"
                     voters:
-                      description: "Observers whose votes count. Absent if the verdict\
-                        \ is unconfirmed, or the pod reported its own failure."
+                      description: "Observers whose votes count. Absent if there are\
+                        \ none, or the verdict is unconfirmed."
                       items:
                         properties:
                           nodeName:
@@ -1720,8 +1727,8 @@ spec:
                   \ or the end of a hang."
                 properties:
                   hangs:
-                    description: "Reported hangs that ended without a burn. They are\
-                      \ no interruptions."
+                    description: "Reported hangs that have ended, and are part of\
+                      \ no interruption."
                     properties:
                       count:
                         description: "Their number."

@@ -256,8 +256,8 @@ spec:
                         type: "integer"
                       burnWhenLifelessAfterSeconds:
                         description: "The time without a sign of life after which\
-                          \ the fuse may burn, if some rank waits. A pause that visibly\
-                          \ works may take any time. Needs fusebox-run --watch-ranks\
+                          \ the fuse may burn, if some rank waits. It does not limit\
+                          \ a pause that visibly works. Needs fusebox-run --watch-ranks\
                           \ in all pods. The limit grows with the job's own silent\
                           \ pauses, and with a raised collective timeout. 1 to 86400\
                           \ s, or 0 for never."
@@ -282,14 +282,14 @@ spec:
                     type: "integer"
                   indirectProbes:
                     default: 3
-                    description: "Number of helpers that probe a suspected member\
-                      \ for an observer. 0 to 10."
+                    description: "The most helpers that probe a suspected member for\
+                      \ an observer. 0 to 10."
                     maximum: 10.0
                     minimum: 0.0
                     type: "integer"
                   observersPerMember:
                     default: 5
-                    description: "Number of members that watch each member, from other\
+                    description: "The most members that watch one member, from other\
                       \ nodes if possible. 1 to 16."
                     maximum: 16.0
                     minimum: 1.0
@@ -297,7 +297,8 @@ spec:
                   onLinkFailure:
                     default: "Tolerate"
                     description: "Whether the fuse burns if only some observers cannot\
-                      \ reach a member."
+                      \ reach a member. Under Tolerate, it can still burn if several\
+                      \ keep missing it through their helpers too."
                     enum:
                     - "Burn"
                     - "Tolerate"
@@ -331,8 +332,8 @@ spec:
                       \ before it is declared failed; at least 1500 ms on a bad link.\
                       \ It grows, up to 16 s, for a member that answered right after\
                       \ such a verdict. With fusebox-run, 250 counts as unset, and\
-                      \ becomes 10000, or unresponsiveTimeoutMilliseconds if that\
-                      \ is shorter. 50 to 60000 ms."
+                      \ becomes unresponsiveTimeoutMilliseconds, kept within 250 to\
+                      \ 10000. 50 to 60000 ms."
                     maximum: 60000.0
                     minimum: 50.0
                     type: "integer"
@@ -367,8 +368,8 @@ spec:
                     \ >= self.heartbeatIntervalMilliseconds"
               elastic:
                 description: "Whether a group with fusebox-run may run with as few\
-                  \ as two pods when minMembers is 2. A larger minMembers is always\
-                  \ enough."
+                  \ as two pods when minMembers is 2. It has no effect with a larger\
+                  \ minMembers."
                 type: "boolean"
               fate:
                 default: "Notify"
@@ -379,10 +380,11 @@ spec:
                   \ survivors one by one before the next epoch, respecting PodDisruptionBudgets;\
                   \ that costs one of maxActions, and is given up after 90 s without\
                   \ progress. Both skip opted-out, JobSet and LeaderWorkerSet pods,\
-                  \ and need remediation.mode Enforce, no pauseRequests and budget\
-                  \ left, or they act as Notify. A restart in place runs init containers\
-                  \ again, and under restartPolicy OnFailure counts against a Job's\
-                  \ backoffLimit once per container."
+                  \ and act as Notify if blocked, as by a remediation.mode other than\
+                  \ Enforce, pauseRequests, a spent budget, or a missing restart rule\
+                  \ or right. A restart in place runs init containers again, and under\
+                  \ restartPolicy OnFailure counts against a Job's backoffLimit once\
+                  \ per container."
                 enum:
                 - "None"
                 - "Notify"
@@ -467,8 +469,8 @@ spec:
                     description: "Number of repairs that may begin in windowSeconds;\
                       \ a pod's mark does not count. The next then waits for a new\
                       \ value of the annotation fusebox.dev/resume, or with replace\
-                      \ for the window to pass. Each agent also counts its own restarts\
-                      \ against it. 0 to 1000."
+                      \ for the window to pass. Under fate RestartContainers, each\
+                      \ agent has this budget for itself. 0 to 1000."
                     maximum: 1000.0
                     minimum: 0.0
                     type: "integer"
@@ -666,8 +668,8 @@ spec:
                   rule: "self.nodeAction == 'RemediationTemplate' || !has(self.remediationTemplate)"
               selector:
                 description: "Pods of this namespace that belong to the group. A pod\
-                  \ may be in several groups. Cannot be changed, except that the label\
-                  \ fusebox.dev/ended ends the group for good."
+                  \ may be in several groups. The selector can change only to get\
+                  \ fusebox.dev/ended in matchLabels, which ends the group for good."
                 properties:
                   matchExpressions:
                     description: "Further requirements on labels; all must hold. At\

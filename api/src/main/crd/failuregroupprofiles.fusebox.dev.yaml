@@ -278,8 +278,8 @@ spec:
                         type: "integer"
                       burnWhenLifelessAfterSeconds:
                         description: "The time without a sign of life after which\
-                          \ the fuse may burn, if some rank waits. A pause that visibly\
-                          \ works may take any time. Needs fusebox-run --watch-ranks\
+                          \ the fuse may burn, if some rank waits. It does not limit\
+                          \ a pause that visibly works. Needs fusebox-run --watch-ranks\
                           \ in all pods. The limit grows with the job's own silent\
                           \ pauses, and with a raised collective timeout. 1 to 86400\
                           \ s, or 0 for never."
@@ -304,14 +304,14 @@ spec:
                     type: "integer"
                   indirectProbes:
                     default: 3
-                    description: "Number of helpers that probe a suspected member\
-                      \ for an observer. 0 to 10."
+                    description: "The most helpers that probe a suspected member for\
+                      \ an observer. 0 to 10."
                     maximum: 10.0
                     minimum: 0.0
                     type: "integer"
                   observersPerMember:
                     default: 5
-                    description: "Number of members that watch each member, from other\
+                    description: "The most members that watch one member, from other\
                       \ nodes if possible. 1 to 16."
                     maximum: 16.0
                     minimum: 1.0
@@ -319,7 +319,8 @@ spec:
                   onLinkFailure:
                     default: "Tolerate"
                     description: "Whether the fuse burns if only some observers cannot\
-                      \ reach a member."
+                      \ reach a member. Under Tolerate, it can still burn if several\
+                      \ keep missing it through their helpers too."
                     enum:
                     - "Burn"
                     - "Tolerate"
@@ -352,8 +353,8 @@ spec:
                       \ before it is declared failed; at least 1500 ms on a bad link.\
                       \ It grows, up to 16 s, for a member that answered right after\
                       \ such a verdict. With fusebox-run, 250 counts as unset, and\
-                      \ becomes 10000, or unresponsiveTimeoutMilliseconds if that\
-                      \ is shorter. 50 to 60000 ms."
+                      \ becomes unresponsiveTimeoutMilliseconds, kept within 250 to\
+                      \ 10000. 50 to 60000 ms."
                     maximum: 60000.0
                     minimum: 50.0
                     type: "integer"
@@ -390,10 +391,11 @@ spec:
                   \ survivors one by one before the next epoch, respecting PodDisruptionBudgets;\
                   \ that costs one of maxActions, and is given up after 90 s without\
                   \ progress. Both skip opted-out, JobSet and LeaderWorkerSet pods,\
-                  \ and need remediation.mode Enforce, no pauseRequests and budget\
-                  \ left, or they act as Notify. A restart in place runs init containers\
-                  \ again, and under restartPolicy OnFailure counts against a Job's\
-                  \ backoffLimit once per container."
+                  \ and act as Notify if blocked, as by a remediation.mode other than\
+                  \ Enforce, pauseRequests, a spent budget, or a missing restart rule\
+                  \ or right. A restart in place runs init containers again, and under\
+                  \ restartPolicy OnFailure counts against a Job's backoffLimit once\
+                  \ per container."
                 enum:
                 - "None"
                 - "Notify"
@@ -459,8 +461,8 @@ spec:
                     description: "Number of repairs that may begin in windowSeconds;\
                       \ a pod's mark does not count. The next then waits for a new\
                       \ value of the annotation fusebox.dev/resume, or with replace\
-                      \ for the window to pass. Each agent also counts its own restarts\
-                      \ against it. 0 to 1000."
+                      \ for the window to pass. Under fate RestartContainers, each\
+                      \ agent has this budget for itself. 0 to 1000."
                     maximum: 1000.0
                     minimum: 0.0
                     type: "integer"

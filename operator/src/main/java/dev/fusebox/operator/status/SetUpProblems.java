@@ -7,7 +7,6 @@ import dev.fusebox.operator.facts.PodDiagnosis;
 import dev.fusebox.operator.facts.PodDiagnosis.Kind;
 import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.facts.RemediationPolicy;
-import dev.fusebox.operator.facts.Unattended;
 import dev.fusebox.operator.facts.WorkloadGap;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.model.Protection;
@@ -58,9 +57,6 @@ final class SetUpProblems {
     }
 
     private static Stream<Problem> ofPolicy(RemediationPolicy policy) {
-        String remedy = policy.unattended() == Unattended.NOT_GRANTED
-                ? "Have the namespace added to the chart's unattended.namespaces."
-                : "Finish the operator's upgrade.";
         Optional<Problem> withheld = policy.unattended()
                 .whyWithheld()
                 .map(why -> new Problem(
@@ -68,7 +64,7 @@ final class SetUpProblems {
                         true,
                         ConditionReason.REMEDIATION_ALLOWED,
                         why,
-                        remedy));
+                        "Have the namespace added to the chart's unattended.namespaces."));
         Optional<Problem> paused = Optional.of(Problem.warning(
                         ConditionReason.PAUSED,
                         "The group is paused, so it gets no repair, and no restart after a hang.",

@@ -36,7 +36,7 @@ import java.util.stream.Stream;
  *       up to 30 s after the first command failed.
  * </ol>
  *
- * <p>Otherwise the cause is unclear. docs/reference/incidents.md has these rules as a table.
+ * <p>Otherwise the cause is unclear. docs/develop/incidents.md has these rules as a table.
  */
 final class CauseRule {
     private static final long SECOND_NANOS = 1_000_000_000L;
