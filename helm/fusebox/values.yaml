@@ -111,8 +111,8 @@ agent:
       memory: 96Mi
     limits:
       memory: 128Mi
-  # Unless resources has a CPU limit, an injected agent gets this one if all other containers have one, and the pod has
-  # no spec.resources. In a Guaranteed pod it is the request too; in others it is left out if it is below the request.
+  # An injected agent's CPU limit if all other containers have one, and the pod has no spec.resources. In a Guaranteed
+  # pod it is the request too, unless those in resources are equal. In others, a limit or higher request there wins.
   cpuLimit: 250m
 
 # Whether the ConfigMap's sidecar leaves out its user ID, as OpenShift requires. auto detects OpenShift.
@@ -156,7 +156,7 @@ networkPolicy:
   # Whether a NetworkPolicy closes the operator's ports, except 7443 and, with metrics, 9090.
   enabled: false
 
-# From 384Mi up, the operator's heap and its limit of agents grow with limits.memory: 160 MiB and 5000 for each 384Mi.
+# From 384Mi to 48Gi, the operator's heap and limit of agents grow with limits.memory: 160 MiB and 5000 for each 384Mi.
 resources:
   requests:
     # On a busy node the operator gets only this share of a core. With much less it answers agents too late.

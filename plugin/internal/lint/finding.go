@@ -51,7 +51,7 @@ const (
 	OptionIgnored Reason = "OptionIgnored"
 	// PartlyWrapped means that only some templates of a group have fusebox.dev/run.
 	PartlyWrapped Reason = "PartlyWrapped"
-	// PodsLeftOut means that the labelled pods of a JobSet do not all run together.
+	// PodsLeftOut means that the labelled pods do not all run together.
 	PodsLeftOut Reason = "PodsLeftOut"
 	// PodsNotReplaceable means that the profile replaces pods, but that may not work for these.
 	PodsNotReplaceable Reason = "PodsNotReplaceable"

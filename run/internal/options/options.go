@@ -98,13 +98,12 @@ in the next epoch.
   --lightning        set NODE_RANK, MASTER_ADDR, MASTER_PORT too, for Lightning with several devices in a pod
   --master-port N    the MASTER_PORT (29500); a group by label keeps the controller's by default
   --openmpi          set OMPI_COMM_WORLD_RANK, _SIZE and so on too
-  --restarts N       how often to start the command again after it has failed itself; a run of 10m resets the count (5)
-  --give-up-after N  end the job with exit code 123 after N failures in a row with one exit code at one reported
-                     step (never)
-  --grace TIME       time from a burn until SIGKILL, unless the pod terminates or --save-within applies; SIGTERM may
-                     wait for a save (5s)
-  --save-within TIME on a drain, eviction or scale change, all members get SIGTERM and this time to save, and start
-                     again whatever their exit code (off)
+  --restarts N       how often in a row to start the command again after it has failed itself (5)
+  --give-up-after N  exit with 123 after N failures in a row with one exit code at one reported step (never)
+  --grace TIME       longest time from a burn to SIGKILL, unless the pod terminates or --save-within applies; SIGTERM
+                     may wait for a save (5s)
+  --save-within TIME on a drain, eviction or scale change, all get SIGTERM; those that stay get this time to save,
+                     and restart whatever their exit code (off)
   --sigterm-all      after a burn, send SIGTERM to every process of the command, also to the workers of a program
   --wait TIME        how long to wait for the group to be intact, in each epoch; some waits, as for a command that
                      is still ending, do not count (10m)
@@ -117,7 +116,7 @@ in the next epoch.
   --fail-with-rank   fail the command once a rank of PyTorch or JAX dies or raises, unless torchrun will restart it
   --on-hang COMMAND  run this shell command for up to 10s when a hang names this pod; $FUSEBOX_PID is the process
                      that seems to hang
-  --error-lines N    copy N last lines of standard error (1 KiB at most) and the output of --on-hang into the group's
+  --error-lines N    copy N lines of standard error (1 KiB at most) and the output of --on-hang into the group's
                      status and the other pods' logs; with 0, they stay in this pod's log (0)
   --agent-wait TIME  how long to wait for the agent's first answer (5s)
   --agent-optional   if no agent answers at the start, run the command alone

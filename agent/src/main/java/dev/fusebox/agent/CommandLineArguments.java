@@ -28,7 +28,7 @@ final class CommandLineArguments {
             .addOption(withValue("self", "ID", "With --roster: the id of this member in the roster."))
             .addOption(flag(
                     "insecure",
-                    "Use plain text and accept any peer. Default: TLS with every peer that has a certificate."))
+                    "Use plain text and accept any peer. Otherwise two members with certificates use TLS."))
             .addOption(
                     withValue(
                             "identity-dir",

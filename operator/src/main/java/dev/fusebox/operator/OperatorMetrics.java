@@ -135,7 +135,7 @@ final class OperatorMetrics implements AutoCloseable {
                 gauge -> gauge.call(leadership.isLeader() ? 1 : 0));
         gauge(
                 "fusebox_leader_term",
-                "Term in which this replica leads, or last led. It rises with each new leader.",
+                "Term in which this replica leads, or last led. It rises with each election.",
                 List.of(),
                 gauge -> gauge.call(leadership.term()));
         gauge(
@@ -183,7 +183,7 @@ final class OperatorMetrics implements AutoCloseable {
                 gauge -> hub.all().forEach(group -> incidentEpoch(gauge, group)));
         gauge(
                 "fusebox_failuregroup_marked_pods",
-                "Pods of the group that Fusebox has marked unready, and so taken out of their Services.",
+                "Pods of the group that Fusebox has marked unready.",
                 List.of("namespace", "group"),
                 gauge -> hub.all().forEach(group -> gauge.call(markedPods(group), namespace(group), name(group))));
         gauge(
@@ -193,7 +193,7 @@ final class OperatorMetrics implements AutoCloseable {
                 gauge -> hub.all().forEach(group -> lastRepair(gauge, group)));
         gauge(
                 "fusebox_group_hang_seconds",
-                "Time since the group's last progress while it hangs, with or without a named member; otherwise 0.",
+                "Time without progress in a hang that names a member, or that rank probes show; otherwise 0.",
                 List.of("namespace", "group"),
                 gauge -> hub.all()
                         .forEach(group -> gauge.call(
@@ -205,7 +205,7 @@ final class OperatorMetrics implements AutoCloseable {
                 group -> group.isService() ? 0 : group.timeLost().memberSeconds());
         groupCounter(
                 "fusebox_failuregroup_hung_seconds_total",
-                "Duration of the group's reported hangs that ended without a burn. Rises when one ends.",
+                "Duration of the group's reported hangs outside its interruptions. Rises when one ends.",
                 hub,
                 group -> group.timeLost().hangs().seconds());
         groupCounter(

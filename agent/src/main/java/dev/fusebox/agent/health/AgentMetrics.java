@@ -44,7 +44,7 @@ public final class AgentMetrics {
         suspicions(text, "raised", MetricCounter.SUSPICIONS_RAISED);
         suspicions(text, "refuted", MetricCounter.SUSPICIONS_REFUTED);
         suspicions(text, "confirmed", MetricCounter.SUSPICIONS_CONFIRMED);
-        counter(text, "own_stalls", "Times that this agent did not run, as for lack of CPU.", MetricCounter.OWN_STALLS);
+        counter(text, "own_stalls", "Stalls of 1 s or more, as for lack of CPU.", MetricCounter.OWN_STALLS);
         rare(text, "fusebox_probe_rounds_total", "Probe rounds begun.", counts.of(MetricCounter.PROBE_ROUNDS));
         rare(
                 text,
@@ -76,7 +76,7 @@ public final class AgentMetrics {
                 .ifPresent(left -> text.single(
                         "fusebox_certificate_expiry_seconds",
                         "gauge",
-                        "Seconds until this agent's certificate expires. One from the operator is renewed after half of its lifetime.",
+                        "Seconds until this agent's certificate expires. One from the operator is renewed at about half its lifetime.",
                         left.toSeconds()));
         rare(text, "fusebox_application_progress_total", "Progress reports from the application.", agent.progress());
         restarts(text, agent);

@@ -46,7 +46,7 @@ public final class DetectionSpec {
     @Min(1)
     @Max(16)
     @Default("5")
-    @JsonPropertyDescription("The most members that watch one member, from other nodes if possible. 1 to 16.")
+    @JsonPropertyDescription("Target number of observers per member, on other nodes if possible. 1 to 16.")
     public Integer observersPerMember = 5;
 
     @Min(0)
@@ -58,7 +58,7 @@ public final class DetectionSpec {
     @Min(50)
     @Max(60000)
     @Default("250")
-    @JsonPropertyDescription("How long a quorum of observers must miss a member before it is declared failed; at least"
+    @JsonPropertyDescription("How long observers must miss a member before it is declared failed; at least"
             + " 1500 ms on a bad link. It grows, up to 16 s, for a member that answered right after such a verdict."
             + " With fusebox-run, 250 counts as unset, and becomes unresponsiveTimeoutMilliseconds, kept within 250 to"
             + " 10000. 50 to 60000 ms.")

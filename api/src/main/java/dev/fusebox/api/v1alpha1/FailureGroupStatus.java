@@ -58,8 +58,8 @@ public final class FailureGroupStatus {
     @JsonPropertyDescription("How long the job has run, interruptions included. With timeLost, it gives the goodput.")
     public RunTimeStatus runTime;
 
-    @JsonPropertyDescription("How fast the job works, beside its own past. Absent until its steps or collectives have"
-            + " been counted for a while.")
+    @JsonPropertyDescription("How fast a job without readiness works, beside its past. Absent until its steps or"
+            + " collectives were counted for a while.")
     public PaceStatus pace;
 
     @JsonPropertyDescription(

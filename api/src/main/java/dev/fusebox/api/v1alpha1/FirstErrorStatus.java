@@ -16,7 +16,7 @@ public final class FirstErrorStatus {
     @Min(1)
     @Max(255)
     @JsonPropertyDescription("The command's exit code, or the one that counts for its failed rank. It is absent"
-            + " if it is 0, or if something else burnt the fuse before the command had ended.")
+            + " if it is 0, or if a burn for another reason stopped the command.")
     public Integer exitCode;
 
     @Min(0)
@@ -25,12 +25,12 @@ public final class FirstErrorStatus {
     public Long step;
 
     @Size(max = 1024)
-    @JsonPropertyDescription("A summary of the error, or its last lines.")
+    @JsonPropertyDescription("The error's lines, or any summary and where they are logged.")
     public String errorLines;
 
     @Min(1)
     @Max(2_147_483_647)
-    @JsonPropertyDescription("How many first errors in a row had this exit code and step; 1 without a step.")
+    @JsonPropertyDescription("How many errors in a row had this exit code and step; 1 without a step.")
     public Integer repeats;
 
     @JsonPropertyDescription("True if the error has a step, and repeats has reached fusebox-run's --give-up-after.")

@@ -12,7 +12,7 @@ import java.util.List;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public final class HangStatus {
     @Size(max = 8)
-    @JsonPropertyDescription("Names of the pods that the others wait for. At most 8; none if no pod stands out.")
+    @JsonPropertyDescription("Pods that the others seem to wait for. At most 8; none if no pod stands out.")
     public List<@Size(max = 253) String> pods = new ArrayList<>();
 
     @Size(max = 40)

@@ -52,7 +52,7 @@ public final class IncidentStatus {
 
     @Min(0)
     @Max(9_007_199_254_740_991L)
-    @JsonPropertyDescription("The first step that an application reported after this burn, and before the next.")
+    @JsonPropertyDescription("An application's first step in a later epoch, before the next burn.")
     public Long resumedStep;
 
     @Size(max = 640)
@@ -78,7 +78,7 @@ public final class IncidentStatus {
     public Integer detectionMilliseconds;
 
     @Size(max = 63)
-    @JsonPropertyDescription("The latest repair for it, or None.")
+    @JsonPropertyDescription("A repair that it got, or None.")
     public String action;
 
     @Size(max = 63)

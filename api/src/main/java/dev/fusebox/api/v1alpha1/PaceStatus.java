@@ -20,7 +20,7 @@ public final class PaceStatus {
     public Integer members;
 
     @JsonPropertyDescription(
-            "True once watched ranks show backward passes. A time without any then counts as an evaluation.")
+            "True once watched ranks often show backward passes. A time without any is then an evaluation.")
     public Boolean trains;
 
     @Min(0)
@@ -28,7 +28,7 @@ public final class PaceStatus {
     @JsonPropertyDescription("How long one unit usually takes; absent while that is not known.")
     public Long usualMicroseconds;
 
-    @JsonPropertyDescription("The present slowdown. It shows after half an hour at least 5 % slower than usual.")
+    @JsonPropertyDescription("The present slowdown, of at least 5 %. It takes about half an hour or more to show.")
     public Slowdown slowdown;
 
     @Min(0)
@@ -62,7 +62,7 @@ public final class PaceStatus {
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public static final class Slowdown {
         @Size(max = 40)
-        @JsonPropertyDescription("When the pace fell.")
+        @JsonPropertyDescription("About when it began.")
         public String since;
 
         @Min(0)

@@ -17,7 +17,7 @@ public final class ProblemStatus {
     public String severity;
 
     @Size(max = 63)
-    @JsonPropertyDescription("The type of the condition that says the same, if one does.")
+    @JsonPropertyDescription("The type of the condition that it repeats, if any.")
     public String condition;
 
     @Size(max = 256)

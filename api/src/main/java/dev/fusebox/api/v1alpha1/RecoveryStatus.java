@@ -20,7 +20,7 @@ public final class RecoveryStatus {
 
     @Min(0)
     @Max(2_147_483_647)
-    @JsonPropertyDescription("How long the commands have waited for an epoch with nothing under way. A run, a"
+    @JsonPropertyDescription("The minutes of waiting for an epoch that count towards a hand-over. A run, a"
             + " hand-over or new pods for all reset it.")
     public Integer waitedMinutes;
 
@@ -29,7 +29,7 @@ public final class RecoveryStatus {
     @JsonPropertyDescription("The hand-overs to the controller since the commands last ran.")
     public Integer handOvers;
 
-    @JsonPropertyDescription("Whether Fusebox has begun to replace all pods of a lifeless job since its last progress.")
+    @JsonPropertyDescription("Whether a lifeless job has used its one try with new pods since its last progress.")
     public Boolean renewed;
 
     /** One run of the commands, or one pod that did not answer. */
@@ -58,7 +58,7 @@ public final class RecoveryStatus {
         @JsonPropertyDescription("The last step that the program reported.")
         public Long step;
 
-        @JsonPropertyDescription("Whether the count of steps began anew during the run.")
+        @JsonPropertyDescription("Whether the step fell by over half during the run.")
         public Boolean newStage;
 
         @Min(0)

@@ -31,11 +31,11 @@ public final class RepairsStatus {
 
         @Size(max = 63)
         @JsonPropertyDescription(
-                "A value of podAction or nodeAction, or ForceDelete; empty for a repair by an earlier release.")
+                "A value of podAction or nodeAction, or ForceDelete; empty for a repair by version 0.1.0.")
         public String action = "";
 
         @Size(max = 63)
-        @JsonPropertyDescription("UID of the pod or node; empty for a repair by an earlier release.")
+        @JsonPropertyDescription("UID of the pod or node; empty for a repair by version 0.1.0.")
         public String uid = "";
 
         @Size(max = 40)

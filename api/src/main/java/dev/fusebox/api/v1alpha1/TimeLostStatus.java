@@ -45,7 +45,7 @@ public final class TimeLostStatus {
     public Long measuredInterruptions;
 
     @JsonPropertyDescription(
-            "The rest of an interruption that ended with the last pod. It goes on if the same job gets new pods within ten minutes.")
+            "The rest of an interruption that ended with the last pod. It goes on only if the same job has new pods in ten minutes.")
     public Ongoing remainder;
 
     @JsonPropertyDescription("Reported hangs that have ended, and are part of no interruption.")

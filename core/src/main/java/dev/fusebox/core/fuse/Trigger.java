@@ -8,7 +8,7 @@ public enum Trigger {
     REQUESTED,
     /** The job made no progress. */
     HANG,
-    /** A command under {@code fusebox-run} failed. */
+    /** A command under {@code fusebox-run} failed, or a server ended. */
     COMMAND_FAILED,
     /** A command under {@code fusebox-run} failed with the signs of a lost peer. */
     COMMAND_LOST_PEER,

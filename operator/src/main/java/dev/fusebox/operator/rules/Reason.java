@@ -16,12 +16,12 @@ public enum Reason {
     LAST_ENDPOINT("the pod is the last ready endpoint of a Service, so it stays in its Services"),
     MODE_OBSERVE("the mode is Observe, so pods and nodes are left alone; set Enforce to repair them"),
     PAUSED("the group is paused; run kubectl fusebox resume to go on"),
-    NO_ACTION_CONFIGURED("the spec allows no action; set podAction or nodeAction to repair it"),
+    NO_ACTION_CONFIGURED("the spec allows no action on the pod; set a podAction that repairs it"),
     MARK_ONLY("podAction MarkUnready asks for no repair after the mark; set another podAction to repair the pod"),
-    NODE_ACTIONS_NOT_ALLOWED("this namespace may not act on nodes; add it to the chart's nodeActions.namespaces"),
+    NODE_ACTIONS_NOT_ALLOWED("the chart's nodeActions.namespaces does not name this namespace; add it there"),
     POD_EXCLUDED("the pod has opted out; remove its fusebox.dev/exclude-from-remediation to repair it"),
     POD_ENDING("the pod is already terminating or has finished, so it needs no repair"),
-    OWNER_RESTARTS_GROUP("unless its node is dead, its LeaderWorkerSet or JobSet restarts it; check that owner"),
+    OWNER_RESTARTS_GROUP("on a live node, the pod is left to its LeaderWorkerSet or JobSet; check that owner"),
     NOBODY_REPLACES_IT("no controller would replace the pod, so it stays; replace it by hand"),
     NODE_UNKNOWN("its node is deleted or unknown, so Fusebox waits; check the chart's nodeFacts.enabled"),
     NODE_EXCLUDED("the node has opted out; remove its fusebox.dev/exclude-from-remediation to repair it"),
@@ -44,7 +44,7 @@ public enum Reason {
     FATE_OVER("the pod no longer shares the fate of a burnt epoch, so it stays"),
     RECOVERED_SINCE("the pod's agent no longer reports a failure, so the pod stays"),
     ANSWERED_SINCE("another member reaches the pod, so it stays"),
-    ONLY_ITS_OWN_POD("only the application has failed, so its node is left alone"),
+    ONLY_ITS_OWN_POD("the pod's agent still answers, so its node is left alone"),
     NO_QUORUM("two other nodes must confirm the failure, or one if the node is dead, so Fusebox waits for that"),
     NO_FRESH_PROBES("too few members have confirmed the failure so far, so Fusebox waits for their probes"),
     ONE_ZONE_ONLY("only one zone confirms the failure, so Fusebox waits; check the links between zones"),
@@ -84,7 +84,7 @@ public enum Reason {
     WITHIN_START_TIME(
             "the silent pod may return intact, so Fusebox waits for as long as its startup probe allows, up to ten minutes"),
     OTHER_MEMBER_STARTING(
-            "the pod may only be slow, and another member is starting or away, so Fusebox waits up to ten minutes"),
+            "the pod may only be slow, so Fusebox waits up to ten minutes for a member that is starting or away"),
     NEEDED_FOR_QUORUM(
             "the pod is slow but answers, and another member is away or no majority is healthy without it, so it stays"),
     ANSWERS_LATE(

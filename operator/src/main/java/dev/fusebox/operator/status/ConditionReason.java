@@ -17,7 +17,7 @@ final class ConditionReason {
     static final String FUSE_INTACT = "FuseIntact";
     /** No link between members is known to be broken. */
     static final String LINKS_HEALTHY = "LinksHealthy";
-    /** The mode is Enforce, and a repair is due, or nothing is known to block one. */
+    /** The mode is Enforce, and a repair is due, or none is blocked now. */
     static final String REMEDIATION_ALLOWED = "RemediationAllowed";
     /** So many members fail, or have just failed, that most repairs wait, but not those of {@code replace}. */
     static final String STORM_ACTIVE = "StormActive";
@@ -28,7 +28,7 @@ final class ConditionReason {
     static final String GROUP_INTACT = "GroupIntact";
     /** Ready=False, MembersInjected=Unknown: no live pod is selected; Ready with this reason is removed after 10 s. */
     static final String NO_PODS_SELECTED = "NoPodsSelected";
-    /** Ready=False: the workload has gone, and the group is kept for its incidents. */
+    /** Ready=False: the pods have ended, and the group is kept for its incidents. */
     static final String ENDED = "Ended";
     /** Ready=False: the pods wait at a scheduling gate, as in a queue of Kueue. */
     static final String SCHEDULING_GATED = "SchedulingGated";
@@ -70,7 +70,7 @@ final class ConditionReason {
     static final String MODE_DRY_RUN = "ModeDryRun";
     /** RemediationAllowed=False: {@code pauseRequests} has entries. */
     static final String PAUSED = "Paused";
-    /** RemediationAllowed=True: a repair is due, or nothing is known to block one. */
+    /** RemediationAllowed=True: a repair is due, or none is blocked now. */
     static final String ALLOWED = "Allowed";
     /** StormActive=False: no storm blocks repairs. */
     static final String NO_STORM = "NoStorm";
@@ -86,13 +86,13 @@ final class ConditionReason {
     static final String JOB_SLOWER = "JobSlower";
     /** ApplicationProgressing=True: the job has become slower, and the named pod is suspected. */
     static final String MEMBER_STRAGGLES = "MemberStraggles";
-    /** ApplicationProgressing=False: the program hangs, and waits for the named pods or ranks. */
+    /** ApplicationProgressing=False: the program seems to wait for the named pods or ranks. */
     static final String MEMBER_HANGS = "MemberHangs";
     /** ApplicationProgressing=Unknown: the agents have seen too little work in this epoch. */
     static final String LEARNING = "Learning";
     /** ApplicationProgressing=Unknown: an unusually long pause points at no member. */
     static final String NO_MEMBER_NAMED = "NoMemberNamed";
-    /** ApplicationProgressing=Unknown: too few members report ranks, steps or traffic, or the fuse is not intact. */
+    /** ApplicationProgressing=Unknown: the operator sees too few ranks, steps or traffic, or the fuse is not intact. */
     static final String NO_TRAFFIC = "NoTraffic";
     /** ApplicationProgressing=Unknown: an agent cannot read its pod's connections. */
     static final String SENSOR_UNAVAILABLE = "SensorUnavailable";

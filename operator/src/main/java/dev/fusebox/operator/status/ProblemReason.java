@@ -20,7 +20,7 @@ final class ProblemReason {
     static final String PARTLY_WRAPPED = "PartlyWrapped";
     /** Error: the pods' readiness cannot follow their group, although the profile asks for that. */
     static final String READINESS_NOT_APPLIED = "ReadinessNotApplied";
-    /** Error or Warning: the workload's own policy ends it at the first replaced pod, or after a few. */
+    /** Error or Warning: the workload's own policy tolerates fewer than 25 replacements of a pod. */
     static final String ENDS_AT_REPLACEMENT = "EndsAtReplacement";
     /** Error or Warning: {@code remediation.replace} may be unable to replace or move a pod. */
     static final String PODS_NOT_REPLACEABLE = "PodsNotReplaceable";
@@ -38,7 +38,7 @@ final class ProblemReason {
     static final String OPTION_IGNORED = "OptionIgnored";
     /** Warning: a setting has no effect in this group. */
     static final String SETTING_IGNORED = "SettingIgnored";
-    /** Warning: Fusebox cannot see what all ranks do, so {@code burnWhenLifelessAfterSeconds} ends no hang. */
+    /** Warning: Fusebox cannot see what all ranks do, so {@code burnWhenLifelessAfterSeconds} can miss hangs. */
     static final String HANGS_NOT_RESTARTED = "HangsNotRestarted";
     /** Warning: a pause has outlasted the limit for a lifeless job, but a member seems alive or does not report. */
     static final String RESTART_HELD_BACK = "RestartHeldBack";

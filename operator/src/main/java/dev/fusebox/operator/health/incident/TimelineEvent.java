@@ -7,11 +7,11 @@ import dev.fusebox.operator.rules.Reason;
  * a timeline with the time of each stage that was observed.
  */
 public enum TimelineEvent {
-    /** The job's last training step before the failure, or else its last known progress. */
+    /** The job's last training step before the burn, or else its last known progress. */
     LAST_PROGRESS,
     /** The last sign of life of the member that became unreachable. */
     LAST_HEARD,
-    /** The command whose error caused the others began to fail. */
+    /** The command with the first error began to fail. */
     COMMAND_FAILED,
     /** Another pod's agent first stated that it could not reach the failed member. */
     SUSPECTED,
@@ -37,7 +37,7 @@ public enum TimelineEvent {
     NEXT_EPOCH,
     /** All members had joined the new epoch. */
     INTACT,
-    /** The group had all its pods again, and all were healthy members. */
+    /** All pods that the group still expected were healthy members. */
     WHOLE,
     /** The supervisors of all members ran their commands again. */
     COMMANDS_STARTED,
