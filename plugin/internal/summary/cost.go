@@ -76,9 +76,11 @@ func NewCost(groups []Group, view View) Cost {
 		}
 		timeLost, runTime := g.Status.TimeLost, g.Status.RunTime
 		run := float64(runTime.Seconds) + view.secondsSince(runTime.Since)
-		lost := float64(timeLost.Seconds-runTime.EarlierLostSeconds) + view.secondsSince(timeLost.Ongoing.Since)
 		hung := float64(timeLost.Hangs.Seconds) + view.secondsSince(g.Status.Hang.Since)
-		lost = max(0, min(lost+hung+float64(g.Status.Pace.LostSeconds), run))
+		past := timeLost.Seconds - runTime.EarlierLostSeconds + timeLost.Hangs.Seconds + g.Status.Pace.LostSeconds
+		// When a restarted job hangs before its first step, the hang and the interruption overlap.
+		present := max(view.secondsSince(timeLost.Ongoing.Since), view.secondsSince(g.Status.Hang.Since))
+		lost := max(0, min(float64(past)+present, run))
 		allRun, allLost = allRun+run, allLost+lost
 		own := loss{
 			Interruptions: timeLost.Interruptions, Seconds: timeLost.Seconds, MemberSeconds: timeLost.MemberSeconds,

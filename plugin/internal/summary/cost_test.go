@@ -31,6 +31,18 @@ func TestGoodputIsTheShareOfTheRunTimeThatWasNotLost(t *testing.T) {
 	}
 }
 
+func TestGoodputCountsAHangDuringAnInterruptionOnce(t *testing.T) {
+	const status = `{"runTime": {"since": "1970-01-01T00:00:00Z"}, "hang": {"since": "1970-01-01T00:01:20Z"},
+		"timeLost": {"ongoing": {"since": "1970-01-01T00:01:00Z"}}}`
+	var group Group
+	if err := json.Unmarshal([]byte(status), &group.Status); err != nil {
+		t.Fatal(err)
+	}
+	if got := NewCost([]Group{group}, View{Now: time.Unix(100, 0)}).Groups[0].cells("", "", "", "")[7]; got != "60.0%" {
+		t.Errorf("got %s, want 60.0%%", got)
+	}
+}
+
 func TestCostMentionsHangsAndALowerLimitOnlyWhereTheyApply(t *testing.T) {
 	for status, want := range map[string]string{
 		`"timeLost": {"interruptions": 2, "measuredInterruptions": 2}`: "",

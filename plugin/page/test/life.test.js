@@ -56,6 +56,11 @@ test("goodput counts earlier runs and the ongoing interruption, but no loss from
   equal(goodput({ timeLost }, NOW), undefined);
 });
 
+test("a hang during an interruption counts once", () => {
+  const status = { timeLost: { ongoing: { since: time(60) } }, hang: { since: time(80) } };
+  equal(lostText(status, NOW), "50 s");
+});
+
 test("an interruption of zero whole seconds is not called none", () => {
   equal(
     [lostText({}, NOW), lostText({ timeLost: { interruptions: 1, measuredInterruptions: 1 } }, NOW)],

@@ -37,14 +37,15 @@ export function hungMilliseconds({ timeLost, hang }, now) {
 }
 
 /**
- * Interruptions and hangs, also one that has not ended.
+ * Interruptions and hangs, also one that has not ended. A restarted job that hangs before its first step has both.
  * @param {Status} status
  * @param {number} now
  */
 export function lostMilliseconds(status, now) {
   if (isService(status)) return 0;
-  const { seconds = 0, ongoing } = status.timeLost ?? {};
-  return seconds * 1000 + since(ongoing?.since, now) + hungMilliseconds(status, now);
+  const { seconds = 0, ongoing, hangs } = status.timeLost ?? {};
+  const present = Math.max(since(ongoing?.since, now), since(status.hang?.since, now));
+  return (seconds + (hangs?.seconds ?? 0)) * 1000 + present;
 }
 
 /** @param {Status} status */
