@@ -49,6 +49,11 @@ public final class EpochSteps {
         return Map.copyOf(first);
     }
 
+    /** Returns the latest step since the application last started. */
+    public Optional<Step> last() {
+        return last;
+    }
+
     /** Returns the latest step, if the epoch has had one. */
     public Optional<Step> last(GroupEpoch epoch) {
         return last.filter(step -> first.containsKey(epoch));

@@ -1,5 +1,6 @@
 package dev.fusebox.agent.local;
 
+import dev.fusebox.agent.application.EpochSteps;
 import dev.fusebox.agent.http.HttpResponder;
 import dev.fusebox.agent.http.Json;
 import dev.fusebox.agent.wire.HangCodec;
@@ -15,7 +16,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -51,7 +52,7 @@ public final class CommandFailures {
     }
 
     /** Answers {@code POST /v1/groups/NAME/failure}. */
-    void report(String group, Map<String, String> fields, OptionalLong step, HttpResponder responder) {
+    void report(String group, Map<String, String> fields, Optional<EpochSteps.Step> step, HttpResponder responder) {
         CommandFailure.Builder failure = CommandFailure.newBuilder();
         try {
             CommandError.Builder error = failure.setGroupEpoch(GroupEpoch.newBuilder()
@@ -64,7 +65,7 @@ public final class CommandFailures {
                     .getErrorBuilder()
                     .setExitCode((int) number(fields, "exitCode", 0, MAX_EXIT_CODE))
                     .addAllLines(lines(fields, "errorLines"));
-            step.ifPresent(error::setStep);
+            step.ifPresent(last -> error.setStep(last.number()));
             addTraits(failure, fields);
         } catch (IllegalArgumentException outOfRange) {
             responder.error(400, String.valueOf(outOfRange.getMessage()));

@@ -195,7 +195,7 @@ public final class LocalApi implements RequestHandler, NoticeListener {
                             .ifPresent(view -> failures.report(
                                     view.groupEpoch().group(),
                                     Json.plainFields(request.body()).orElse(Map.of()),
-                                    progress.lastStep(),
+                                    application.epochSteps().last(),
                                     responder)));
         } else if (request.hasPath("v1", "groups", "*", "first-error")) {
             allow(

@@ -20,7 +20,6 @@ final class ProgressReports {
 
     private final ApplicationHealth application;
     private final IgnoredParameters ignored;
-    private OptionalLong lastStep = OptionalLong.empty();
 
     ProgressReports(ApplicationHealth application, IgnoredParameters ignored) {
         this.application = application;
@@ -31,7 +30,6 @@ final class ProgressReports {
         OptionalLong step = step(request);
         if (step.isPresent()) {
             application.progressed(request.header("fusebox-process").orElse(""), step.getAsLong());
-            lastStep = step;
         } else {
             application.progressed();
         }
@@ -60,11 +58,6 @@ final class ProgressReports {
             application.markBusy(id, (long) (Math.min(seconds, HangSettings.MAX_SECONDS) * 1e9));
             responder.answer(204, "text/plain", "");
         }
-    }
-
-    /** Returns the latest step that was reported. */
-    OptionalLong lastStep() {
-        return lastStep;
     }
 
     private OptionalLong step(Request request) {

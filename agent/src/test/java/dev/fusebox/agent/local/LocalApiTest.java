@@ -3,6 +3,7 @@ package dev.fusebox.agent.local;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.agent.application.ApplicationHealth;
+import dev.fusebox.agent.application.Caller;
 import dev.fusebox.agent.application.TestingEnvironment;
 import dev.fusebox.agent.count.AgentCounters;
 import dev.fusebox.agent.count.DropReason;
@@ -451,6 +452,16 @@ class LocalApiTest {
                             .setStep(7)
                             .build());
         });
+    }
+
+    @Test
+    void commandThatFailsBeforeItsFirstStepGetsNoStepOfAnEarlierRun() throws Exception {
+        post("/v1/progress", "{\"step\":7}");
+        loop.run(() -> application.restarted(new Caller("run", true)));
+
+        post("/v1/groups/trainer/failure", "{\"epoch\":5,\"exitCode\":1}");
+
+        assertThat(reported).singleElement().matches(failure -> !failure.getError().hasStep());
     }
 
     @Test
