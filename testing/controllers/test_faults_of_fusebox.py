@@ -15,6 +15,7 @@ from workloads import Workload
 OUTAGE_SECONDS, STALL_SECONDS, MOST_DELAY_SECONDS = 900, 15, 300
 # By then, every agent has noticed the outage, but no wait for the operator has ended.
 SETTLE_SECONDS = 10
+AGENT_IS_BACK = "fusebox-run: the agent is back"
 # This command needs nothing from Fusebox.
 OWN_RANKS = C10D.replace("torchrun", "torchrun --nnodes=2 --nproc-per-node=1") + " --no-spin"
 
@@ -47,6 +48,8 @@ def test_job_runs_on_while_all_its_agents_are_killed_three_times_and_stopped(ben
         send(signal.SIGKILL, old)
         job.until("new agents", lambda old=old: len(agents_of(job) - old) == len(old))
         bench.report(job, "all agents are killed: new ones run", time.time() - killed_at)
+        # On a busy machine, an agent's start and the next stall could add up to the time after which a pod is lost.
+        job.until("their return", lambda at=killed_at: len(job.logs.lines(AGENT_IS_BACK, after=at)) >= len(before))
         assert not job.wait(job.incidents, STALL_SECONDS)
     stopped = agents_of(job)
     send(signal.SIGSTOP, stopped)

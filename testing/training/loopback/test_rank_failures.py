@@ -37,6 +37,8 @@ OWN_LAUNCHES = {
     "elastic": (f"{ELASTIC} & until [ -e waits ]; do sleep 0.1; done; {ELASTIC}; wait", 6),
 }
 FAULTS = {"killed": signal.SIGKILL, "raises": signal.SIGUSR1}
+# After a failure, fusebox-run repeats the last lines behind a bar, and those do not count.
+STARTED = re.compile(r"(?<!\| )rank (\d) trains as process (\d+)")
 
 
 @pytest.fixture(scope="module")
@@ -101,9 +103,9 @@ def test_failure_of_one_of_four_ranks_is_named_and_restarts_all(
         PYTHONPATH=launchers,
     )
     for fault, number in FAULTS.items():
-        local.until("four ranks", lambda: runs[1].output().count(" trains as") == 4 * local.epoch)
+        local.until("four ranks", lambda: len(STARTED.findall(runs[1].output())) == 4 * local.epoch)
         # The lowest rank can be the command itself.
-        _, pid = max(re.findall(r"rank (\d) trains as process (\d+)", runs[1].output())[-4:])
+        _, pid = max(STARTED.findall(runs[1].output())[-4:])
         notified, restarted = break_and_restart(local, runs, int(pid), number)
         report(row(launcher, fault, notified, restarted))
         assert f"(process {pid})" in runs[1].output()
