@@ -37,8 +37,7 @@ OWN_LAUNCHES = {
     "elastic": (f"{ELASTIC} & until [ -e waits ]; do sleep 0.1; done; {ELASTIC}; wait", 6),
 }
 FAULTS = {"killed": signal.SIGKILL, "raises": signal.SIGUSR1}
-# After a failure, fusebox-run repeats the last lines behind a bar, and those do not count.
-STARTED = re.compile(r"(?<!\| )rank (\d) trains as process (\d+)")
+TRAINS = r"rank (\d) trains as process (\d+)"
 
 
 @pytest.fixture(scope="module")
@@ -67,6 +66,11 @@ def start_alone(local, agent_home, python, fusebox_run, script):
     # Otherwise torchrun's own restart finds the keys of the last try in its store, and can fail.
     variables["TORCH_DISABLE_SHARE_RDZV_TCP_STORE"] = 1
     return agent.start(command, "run", **environment(python), **variables)
+
+
+def printed(run, pattern):
+    """After a failure, fusebox-run repeats the last lines behind a bar, so those are left out."""
+    return re.findall(pattern, re.sub(r"(?m)^  \| .*", "", run.output()))
 
 
 def break_and_restart(local, runs, pid, number):
@@ -103,9 +107,9 @@ def test_failure_of_one_of_four_ranks_is_named_and_restarts_all(
         PYTHONPATH=launchers,
     )
     for fault, number in FAULTS.items():
-        local.until("four ranks", lambda: len(STARTED.findall(runs[1].output())) == 4 * local.epoch)
+        local.until("four ranks", lambda: len(printed(runs[1], TRAINS)) == 4 * local.epoch)
         # The lowest rank can be the command itself.
-        _, pid = max(STARTED.findall(runs[1].output())[-4:])
+        _, pid = max(printed(runs[1], TRAINS)[-4:])
         notified, restarted = break_and_restart(local, runs, int(pid), number)
         report(row(launcher, fault, notified, restarted))
         assert f"(process {pid})" in runs[1].output()
@@ -180,7 +184,7 @@ def test_jax_sample_resumes_after_a_kill_and_an_exception(
         report(row("JAX", fault, notified, restarted))
         assert not bounds_time or notified < 1
     assert [run.wait() for run in runs] == [0, 0]
-    assert re.findall(r"starts at step (\d+)", runs[1].output()) == ["0", "20", "40"]
+    assert printed(runs[1], r"starts at step (\d+)") == ["0", "20", "40"]
     weight = float(re.search(r"ends with the weight (\S+)", runs[0].output())[1])
     # Each step shrinks the error by the mean of 0.02 x * x over both ranks.
     assert weight == pytest.approx(3 - 3 * 0.9675**100, abs=1e-4)
