@@ -311,7 +311,7 @@ spec:
                     type: "integer"
                   observersPerMember:
                     default: 5
-                    description: "The most members that watch one member, from other\
+                    description: "Target number of observers per member, on other\
                       \ nodes if possible. 1 to 16."
                     maximum: 16.0
                     minimum: 1.0
@@ -349,12 +349,12 @@ spec:
                     minimum: 1.0
                     type: "integer"
                   suspicionTimeoutMilliseconds:
-                    description: "How long a quorum of observers must miss a member\
-                      \ before it is declared failed; at least 1500 ms on a bad link.\
-                      \ It grows, up to 16 s, for a member that answered right after\
-                      \ such a verdict. With fusebox-run, 250 counts as unset, and\
-                      \ becomes unresponsiveTimeoutMilliseconds, kept within 250 to\
-                      \ 10000. 50 to 60000 ms."
+                    description: "How long observers must miss a member before it\
+                      \ is declared failed; at least 1500 ms on a bad link. It grows,\
+                      \ up to 16 s, for a member that answered right after such a\
+                      \ verdict. With fusebox-run, 250 counts as unset, and becomes\
+                      \ unresponsiveTimeoutMilliseconds, kept within 250 to 10000.\
+                      \ 50 to 60000 ms."
                     maximum: 60000.0
                     minimum: 50.0
                     type: "integer"

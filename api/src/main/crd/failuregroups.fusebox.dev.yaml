@@ -289,7 +289,7 @@ spec:
                     type: "integer"
                   observersPerMember:
                     default: 5
-                    description: "The most members that watch one member, from other\
+                    description: "Target number of observers per member, on other\
                       \ nodes if possible. 1 to 16."
                     maximum: 16.0
                     minimum: 1.0
@@ -328,12 +328,12 @@ spec:
                     type: "integer"
                   suspicionTimeoutMilliseconds:
                     default: 250
-                    description: "How long a quorum of observers must miss a member\
-                      \ before it is declared failed; at least 1500 ms on a bad link.\
-                      \ It grows, up to 16 s, for a member that answered right after\
-                      \ such a verdict. With fusebox-run, 250 counts as unset, and\
-                      \ becomes unresponsiveTimeoutMilliseconds, kept within 250 to\
-                      \ 10000. 50 to 60000 ms."
+                    description: "How long observers must miss a member before it\
+                      \ is declared failed; at least 1500 ms on a bad link. It grows,\
+                      \ up to 16 s, for a member that answered right after such a\
+                      \ verdict. With fusebox-run, 250 counts as unset, and becomes\
+                      \ unresponsiveTimeoutMilliseconds, kept within 250 to 10000.\
+                      \ 50 to 60000 ms."
                     maximum: 60000.0
                     minimum: 50.0
                     type: "integer"
@@ -850,8 +850,8 @@ spec:
                     maxLength: 2048
                     type: "string"
                   pods:
-                    description: "Names of the pods that the others wait for. At most\
-                      \ 8; none if no pod stands out."
+                    description: "Pods that the others seem to wait for. At most 8;\
+                      \ none if no pod stands out."
                     items:
                       maxLength: 253
                       type: "string"
@@ -902,7 +902,7 @@ spec:
                 items:
                   properties:
                     action:
-                      description: "The latest repair for it, or None."
+                      description: "A repair that it got, or None."
                       maxLength: 63
                       type: "string"
                     at:
@@ -929,14 +929,14 @@ spec:
                         \ for the cause, or for which it gives up."
                       properties:
                         errorLines:
-                          description: "A summary of the error, or its last lines."
+                          description: "The error's lines, or any summary and where\
+                            \ they are logged."
                           maxLength: 1024
                           type: "string"
                         exitCode:
                           description: "The command's exit code, or the one that counts\
                             \ for its failed rank. It is absent if it is 0, or if\
-                            \ something else burnt the fuse before the command had\
-                            \ ended."
+                            \ a burn for another reason stopped the command."
                           maximum: 255.0
                           minimum: 1.0
                           type: "integer"
@@ -949,8 +949,8 @@ spec:
                           maxLength: 253
                           type: "string"
                         repeats:
-                          description: "How many first errors in a row had this exit\
-                            \ code and step; 1 without a step."
+                          description: "How many errors in a row had this exit code\
+                            \ and step; 1 without a step."
                           maximum: 2.147483647E9
                           minimum: 1.0
                           type: "integer"
@@ -1024,8 +1024,8 @@ spec:
                       maxLength: 63
                       type: "string"
                     resumedStep:
-                      description: "The first step that an application reported after\
-                        \ this burn, and before the next."
+                      description: "An application's first step in a later epoch,\
+                        \ before the next burn."
                       maximum: 9.007199254740991E15
                       minimum: 0.0
                       type: "integer"
@@ -1214,8 +1214,8 @@ spec:
                 minimum: 0.0
                 type: "integer"
               pace:
-                description: "How fast the job works, beside its own past. Absent\
-                  \ until its steps or collectives have been counted for a while."
+                description: "How fast a job without readiness works, beside its past.\
+                  \ Absent until its steps or collectives were counted for a while."
                 properties:
                   leftNodes:
                     description: "For the operator's next leader: the suspected nodes\
@@ -1246,8 +1246,8 @@ spec:
                     minimum: 0.0
                     type: "integer"
                   slowdown:
-                    description: "The present slowdown. It shows after half an hour\
-                      \ at least 5 % slower than usual."
+                    description: "The present slowdown, of at least 5 %. It takes\
+                      \ about half an hour or more to show."
                     properties:
                       lostSeconds:
                         description: "The time that it has cost so far."
@@ -1265,7 +1265,7 @@ spec:
                         maxLength: 64
                         type: "string"
                       since:
-                        description: "When the pace fell."
+                        description: "About when it began."
                         maxLength: 40
                         type: "string"
                     type: "object"
@@ -1300,8 +1300,8 @@ spec:
                     maxItems: 8
                     type: "array"
                   trains:
-                    description: "True once watched ranks show backward passes. A\
-                      \ time without any then counts as an evaluation."
+                    description: "True once watched ranks often show backward passes.\
+                      \ A time without any is then an evaluation."
                     type: "boolean"
                   unit:
                     description: "What is counted: Step, or Collective if the job\
@@ -1321,8 +1321,8 @@ spec:
                 items:
                   properties:
                     condition:
-                      description: "The type of the condition that says the same,\
-                        \ if one does."
+                      description: "The type of the condition that it repeats, if\
+                        \ any."
                       maxLength: 63
                       type: "string"
                     headline:
@@ -1458,7 +1458,7 @@ spec:
                           minimum: 0.0
                           type: "integer"
                         newStage:
-                          description: "Whether the count of steps began anew during\
+                          description: "Whether the step fell by over half during\
                             \ the run."
                           type: "boolean"
                         next:
@@ -1516,13 +1516,13 @@ spec:
                     maxLength: 600
                     type: "string"
                   renewed:
-                    description: "Whether Fusebox has begun to replace all pods of\
-                      \ a lifeless job since its last progress."
+                    description: "Whether a lifeless job has used its one try with\
+                      \ new pods since its last progress."
                     type: "boolean"
                   waitedMinutes:
-                    description: "How long the commands have waited for an epoch with\
-                      \ nothing under way. A run, a hand-over or new pods for all\
-                      \ reset it."
+                    description: "The minutes of waiting for an epoch that count towards\
+                      \ a hand-over. A run, a hand-over or new pods for all reset\
+                      \ it."
                     maximum: 2.147483647E9
                     minimum: 0.0
                     type: "integer"
@@ -1538,7 +1538,7 @@ spec:
                       properties:
                         action:
                           description: "A value of podAction or nodeAction, or ForceDelete;\
-                            \ empty for a repair by an earlier release."
+                            \ empty for a repair by version 0.1.0."
                           maxLength: 63
                           type: "string"
                         at:
@@ -1551,7 +1551,7 @@ spec:
                           type: "string"
                         uid:
                           description: "UID of the pod or node; empty for a repair\
-                            \ by an earlier release."
+                            \ by version 0.1.0."
                           maxLength: 63
                           type: "string"
                       type: "object"
@@ -1808,7 +1808,7 @@ spec:
                     type: "object"
                   remainder:
                     description: "The rest of an interruption that ended with the\
-                      \ last pod. It goes on if the same job gets new pods within\
+                      \ last pod. It goes on only if the same job has new pods in\
                       \ ten minutes."
                     properties:
                       awaitsProgress:
