@@ -17,7 +17,7 @@ final class ConditionReason {
     static final String FUSE_INTACT = "FuseIntact";
     /** No link between members is known to be broken. */
     static final String LINKS_HEALTHY = "LinksHealthy";
-    /** The mode is Enforce, and a repair is due, or none is blocked now. */
+    /** Repairs are allowed, although a rule can still block a single one. */
     static final String REMEDIATION_ALLOWED = "RemediationAllowed";
     /** So many members fail, or have just failed, that most repairs wait, but not those of {@code replace}. */
     static final String STORM_ACTIVE = "StormActive";
@@ -70,7 +70,7 @@ final class ConditionReason {
     static final String MODE_DRY_RUN = "ModeDryRun";
     /** RemediationAllowed=False: {@code pauseRequests} has entries. */
     static final String PAUSED = "Paused";
-    /** RemediationAllowed=True: a repair is due, or none is blocked now. */
+    /** RemediationAllowed=True: repairs are allowed, although a rule can still block a single one. */
     static final String ALLOWED = "Allowed";
     /** StormActive=False: no storm blocks repairs. */
     static final String NO_STORM = "NoStorm";
