@@ -3223,13 +3223,13 @@ spec:
         app.kubernetes.io/part-of: fusebox
         app.kubernetes.io/version: "0.7.0"
       annotations:
-        kubectl.kubernetes.io/default-container: operator
+        kubectl.kubernetes.io/default-container: fusebox-operator
     spec:
       serviceAccountName: fusebox-operator
       enableServiceLinks: false
       terminationGracePeriodSeconds: 15
       containers:
-      - name: operator
+      - name: fusebox-operator
         image: fusebox/operator:0.7.0
         imagePullPolicy: Never
         args:

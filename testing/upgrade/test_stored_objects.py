@@ -4,10 +4,10 @@ import json
 
 import pytest
 from driver import node_marks
-from driver.cluster import ONE_OPERATOR, OPERATOR_NODE
+from driver.cluster import ONE_OPERATOR, OPERATOR_NODE, SYSTEM
 from driver.manifests import FUSEBOX_API
 from last_release import PROGRAMS, RELEASE
-from release_changes import change_release, roll_back
+from release_changes import QUIET_SECONDS, change_release, roll_back
 from released_workloads import TrainingJob
 
 pytestmark = [pytest.mark.long, pytest.mark.usefixtures("injection"), pytest.mark.timeout(3600)]
@@ -85,6 +85,23 @@ def start_jobs(job):
     return ended, train
 
 
+def test_fence_and_attempts_stay_stored_while_an_upgrade_waits_for_its_image(empty_cluster, cluster, job):
+    def loses_a_field():
+        return job.wait(lambda: not {"fence", "recovery"} <= train.status().keys(), QUIET_SECONDS)
+
+    cluster.install(ONE_OPERATOR, release=RELEASE)
+    train = TrainingJob(job, "train", "training")
+    train.until_next_epoch()
+    train.crash(0)
+    assert len(attempts_of(train)) == 1
+
+    cluster.output("helm", "upgrade", "fusebox", "helm/fusebox", SYSTEM, ONE_OPERATOR, "--set=image.tag=missing")
+    assert not loses_a_field()
+    train.crash(1)
+    assert not loses_a_field()
+    assert len(attempts_of(train)) == 2
+
+
 def test_fence_attempts_bad_node_and_kept_group_outlast_an_upgrade_and_a_rollback(empty_cluster, cluster, job):
     options = ONE_OPERATOR, f"--set=unattended.namespaces={{{job.namespace}}}"
     cluster.install(*options, release=RELEASE)
@@ -105,6 +122,7 @@ def test_fence_attempts_bad_node_and_kept_group_outlast_an_upgrade_and_a_rollbac
     assert fence_of(train) == fence | {"epoch": train.epoch}
     # A second failure on a node would close it. The job would then find no room, and reopen the bad node too.
     cluster.until_warm()
+    until_recorded(train, other)
     node_marks.clear(train.ranks[other].node)
     # The new leader replaces a pod of the release, after the first minute in which it would release no node either.
     train.freeze_until_replaced(other)

@@ -21,7 +21,7 @@ spec:
     metadata:
       labels: {{- include "fusebox.labels" . | nindent 8 }}
       annotations:
-        kubectl.kubernetes.io/default-container: operator
+        kubectl.kubernetes.io/default-container: fusebox-operator
     spec:
       serviceAccountName: {{ include "fusebox.operator" . }}
       {{- with .Values.priorityClassName }}
@@ -30,7 +30,8 @@ spec:
       enableServiceLinks: false
       terminationGracePeriodSeconds: 15
       containers:
-      - name: operator
+      {{- /* When a replica's container named operator has another image, a leader of 0.6.0 deletes status.fence and status.recovery. */}}
+      - name: fusebox-operator
         image: {{ include "fusebox.image" (dict "image" .Values.image "root" $) }}
         imagePullPolicy: {{ include "fusebox.pullPolicy" .Values.image }}
         args:

@@ -29,7 +29,7 @@ class RenderedChart:
 
     @property
     def operator(self):
-        return named(self.operator_pod["containers"], "operator")
+        return named(self.operator_pod["containers"], "fusebox-operator")
 
     def snippet(self, key="sidecar.yaml"):
         """The pod template of the patch that adds the agent to a workload."""
