@@ -11,7 +11,11 @@ pytestmark = pytest.mark.usefixtures("injection")
 # An agent counts the operator as away after two minutes.
 QUIET_SECONDS = 130
 INDEX = {"fieldRef": {"fieldPath": "metadata.annotations['batch.kubernetes.io/job-completion-index']"}}
-OWN_RANKS = [{"name": "RANK", "valueFrom": INDEX}, {"name": "WORLD_SIZE", "value": "2"}]
+OWN_RANKS = [
+    {"name": "RANK", "valueFrom": INDEX},
+    {"name": "WORLD_SIZE", "value": "2"},
+    {"name": "MASTER_ADDR", "value": "train-0.train"},
+]
 
 
 @pytest.mark.long

@@ -4,7 +4,8 @@ import re
 import textwrap
 from pathlib import Path
 
-from driver import ROOT, Cluster, until
+from driver import ROOT, Cluster, until, wait
+from driver.waiting import WAIT_SECONDS
 
 _FENCED_BLOCK = re.compile(r"^ *```(\w+)\n(.*?)^ *```", re.MULTILINE | re.DOTALL)
 # What differs between runs: the suffix of a pod's or a group's name, numbers and ages, and the width of columns.
@@ -47,10 +48,13 @@ class Page:
         """Repeats the command until it prints each line of the page's output, in which ... stands for any text."""
         lines = [_without_varying(line).split("...") for line in self.block("text", holding).splitlines()]
         pattern = ".*".join(re.escape(part.strip()) for line in lines for part in line if part)
-        until(
-            f"{command} to print what {self.name} shows",
-            lambda: re.search(pattern, _without_varying(self.cluster.run("sh", "-c", command).stdout), re.DOTALL),
-        )
+        outputs: list[str] = []
+
+        def is_printed() -> object:
+            outputs.append(self.cluster.run("sh", "-c", command).stdout)
+            return re.search(pattern, _without_varying(outputs[-1]), re.DOTALL)
+
+        assert wait(is_printed, WAIT_SECONDS), f"{self.name} shows another output than {command}:\n{outputs[-1]}"
 
 
 def until_prints(cluster: Cluster, command: str, pattern: str) -> None:

@@ -3,6 +3,7 @@
 import contextlib
 import http.client
 import ssl
+import threading
 from http import HTTPStatus
 
 from embedded import metrics_reader
@@ -12,6 +13,8 @@ from .manifests import Json
 
 _REQUEST_SECONDS = 60
 _SYSTEM = "/api/v1/namespaces/fusebox-system"
+# The operator reviews only two new tokens of one caller at a time, and refuses a third.
+_ONE_AT_A_TIME = threading.Lock()
 
 
 def of_operator(pod: str) -> dict[str, float]:
@@ -24,7 +27,7 @@ def of_operator(pod: str) -> dict[str, float]:
         unverified.check_hostname, unverified.verify_mode = False, ssl.CERT_NONE
         connection = http.client.HTTPSConnection(address, 9090, timeout=_REQUEST_SECONDS, context=unverified)
         headers["Authorization"] = f"Bearer {_token()}"
-    with contextlib.closing(connection):
+    with _ONE_AT_A_TIME, contextlib.closing(connection):
         connection.request("GET", "/metrics", headers=headers)
         response = connection.getresponse()
         if response.status != HTTPStatus.OK:
