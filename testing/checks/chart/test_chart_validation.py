@@ -92,7 +92,7 @@ def test_removed_value_that_asks_for_the_new_behaviour_changes_nothing(render, s
 def test_chart_renders_with_only_the_values_that_version_0_1_0_had(render):
     added_later = ["agent.cpuLimit", "flowSchema", "nodeActions.namespaces", "openShift"]
     removals = (f"--set={name}=null" for name in added_later)
-    assert render(*removals, "--set=podActions.enabled=true").operator["name"] == "operator"
+    assert render(*removals, "--set=podActions.enabled=true").operator["name"] == "fusebox-operator"
 
 
 def test_reused_values_without_the_section_agent_are_refused_with_the_remedy(refusal):

@@ -13,6 +13,7 @@ from typing import Any, NamedTuple
 from embedded.layout import HOST_ADDRESS, PKI
 
 from .manifests import Json
+from .waiting import until
 
 _REQUEST_SECONDS = 120
 # Each thread keeps its connection, because a handshake costs the API server more than most requests do.
@@ -21,6 +22,10 @@ _thread = threading.local()
 
 class RefusedError(OSError):
     """The API server has answered with an error."""
+
+
+class _AskedToWaitError(RefusedError):
+    """After a change of their definition, the API server refuses to list objects for a moment."""
 
 
 def _connect() -> http.client.HTTPSConnection:
@@ -33,7 +38,8 @@ def _send(connection: http.client.HTTPConnection, method: str, path: str, body: 
     connection.request(method, path, json.dumps(body) if body else None, {"Content-Type": "application/json"})
     response = connection.getresponse()
     if response.status >= HTTPStatus.BAD_REQUEST:
-        raise RefusedError(f"{method} {path}: {response.read().decode()}")
+        asks_to_wait = method == "GET" and response.status == HTTPStatus.TOO_MANY_REQUESTS
+        raise (_AskedToWaitError if asks_to_wait else RefusedError)(f"{method} {path}: {response.read().decode()}")
     return response
 
 
@@ -47,11 +53,20 @@ def _is_open(connection: http.client.HTTPConnection) -> bool:
 
 
 def request(method: str, path: str, body: object = None) -> Any:
-    kept: http.client.HTTPConnection | None = vars(_thread).pop("connection", None)
-    connection = kept if kept and _is_open(kept) else _connect()
-    answer = json.load(_send(connection, method, path, body))
-    _thread.connection = connection
-    return answer
+    """Like kubectl, it repeats a read when the API server asks for that."""
+
+    def answers() -> list[object]:
+        kept: http.client.HTTPConnection | None = vars(_thread).pop("connection", None)
+        connection = kept if kept and _is_open(kept) else _connect()
+        try:
+            answer = json.load(_send(connection, method, path, body))
+        except _AskedToWaitError:
+            connection.close()
+            return []
+        _thread.connection = connection
+        return [answer]
+
+    return until(f"the API server to serve {path}", answers, _REQUEST_SECONDS, poll_seconds=1)[0]
 
 
 class Change(NamedTuple):
