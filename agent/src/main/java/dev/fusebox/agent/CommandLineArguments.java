@@ -27,8 +27,7 @@ final class CommandLineArguments {
             .addOption(withValue("roster", "FILE", "Read the roster from a JSON file, and follow its changes."))
             .addOption(withValue("self", "ID", "With --roster: the id of this member in the roster."))
             .addOption(flag(
-                    "insecure",
-                    "Use plain text and accept any peer. Otherwise two members with certificates use TLS."))
+                    "insecure", "Use plain text and accept any peer. Otherwise two members with certificates use TLS."))
             .addOption(
                     withValue(
                             "identity-dir",

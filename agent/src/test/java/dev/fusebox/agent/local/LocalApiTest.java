@@ -461,7 +461,9 @@ class LocalApiTest {
 
         post("/v1/groups/trainer/failure", "{\"epoch\":5,\"exitCode\":1}");
 
-        assertThat(reported).singleElement().matches(failure -> !failure.getError().hasStep());
+        assertThat(reported)
+                .singleElement()
+                .matches(failure -> !failure.getError().hasStep());
     }
 
     @Test
