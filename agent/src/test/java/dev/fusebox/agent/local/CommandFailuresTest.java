@@ -11,7 +11,7 @@ import dev.fusebox.proto.v1.CommandFailure.Symptom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Tests the way of a symptom to the operator, and of its blame to the supervisor. */
@@ -42,7 +42,7 @@ class CommandFailuresTest {
     @Test
     void symptomReachesTheOperatorAndAnUnknownOneIsUnspecified() {
         for (String name : List.of("Killed", "Raised", "Exited", "LostPeer", "Printed", "Unrecognized", "")) {
-            failures.report("g", Map.of("epoch", "4", "symptom", name), OptionalLong.empty(), responses);
+            failures.report("g", Map.of("epoch", "4", "symptom", name), Optional.empty(), responses);
         }
 
         assertThat(reported)
@@ -61,7 +61,7 @@ class CommandFailuresTest {
     void decisiveLineLeavesThePodOnlyTogetherWithTheErrorLines() {
         for (String field : List.of("errorLines", "withheldLines", "noLines")) {
             Map<String, String> fields = Map.of("epoch", "4", field, "last", "decisiveLine", "secret\n\u001bword");
-            failures.report("g", fields, OptionalLong.empty(), responses);
+            failures.report("g", fields, Optional.empty(), responses);
         }
 
         assertThat(reported).extracting(CommandFailure::getDecisiveLine).containsExactly("secret  word", "", "");

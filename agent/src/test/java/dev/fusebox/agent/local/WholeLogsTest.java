@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -144,7 +144,7 @@ class WholeLogsTest {
 
     private static CommandFailure send(Map<String, String> fields) {
         List<CommandFailure> sent = new ArrayList<>();
-        new CommandFailures(sent::add).report("g", fields, OptionalLong.empty(), new CommandFailuresTest.Responses());
+        new CommandFailures(sent::add).report("g", fields, Optional.empty(), new CommandFailuresTest.Responses());
         return sent.getFirst();
     }
 }
