@@ -99,7 +99,7 @@ func TestHelpStatesTheDefaultsThatTheParserUses(t *testing.T) {
 		o.ContinueOnJoin {
 		t.Errorf("%+v", o)
 	}
-	for _, said := range []string{"itself (5)", "a save (5s)", "each epoch (10m)", "MASTER_PORT (29500)"} {
+	for _, said := range []string{"itself (5)", "a save (5s)", "do not count (10m)", "MASTER_PORT (29500)"} {
 		if !strings.Contains(out.String(), said) {
 			t.Errorf("no %q", said)
 		}
