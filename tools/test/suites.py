@@ -123,7 +123,7 @@ _SUITES = [
     with_priority(pytest("long-clients", testing("compat checks/demo"), AGENT | BROWSER | HISTORY | {"curl"})),
     pytest("long-loopback", testing("training/loopback"), AGENT | {"curl", "openmpi-bin"}),
     replacing_cluster(pytest("long-embedded-cluster", testing("cluster/test"), CLUSTER)),
-    then_down(replacing_cluster(junit("long-end-to-end", "testing/e2e", CLUSTER, WITH_IMAGES))),
+    apart(junit("long-end-to-end", "testing/e2e", CLUSTER, NEW_CLUSTER), f"{BUILD_CLUSTER}; tools/test/build testing/e2e"),
     then_down(
         on_new_cluster("long-installed", "checks/installed checks/installed/dashboard walkthrough", INSTALLED | HISTORY)
     ),

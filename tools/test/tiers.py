@@ -40,15 +40,14 @@ REST = [
 RELEASE = [
     # A build beside the tests would starve their agents, and one of the cluster holds the lock that each fault needs.
     Stage(["build-images build-releases downloads", "build-controllers"], is_gate=True),
-    # One lane mostly waits at any time: first long-end-to-end, and then long-upgrade. The suites that compute most come
-    # one after the other: long-loopback, long-training, and the build of long-quickstart. long-clients uses Chromium,
-    # so it runs while the machine's cluster stays up.
+    # The first lane mostly waits. The suites that compute most come one after the other: the build of long-quickstart,
+    # long-training, and long-loopback. long-clients uses Chromium, so it runs while long-installed keeps the machine's
+    # cluster up.
     Stage(
         [
-            "long-clients long-loopback long-fusebox-run long-cgroup-v2 long-upgrade long-modules",
-            "long-controllers long-training",
-            "long-end-to-end long-installed embedded-cluster long-embedded-cluster long-oldest-kubernetes"
-            " long-quickstart long-browser",
+            "long-upgrade long-clients long-end-to-end long-fusebox-run long-cgroup-v2 long-modules",
+            "long-controllers long-training long-loopback",
+            "long-quickstart long-installed embedded-cluster long-embedded-cluster long-oldest-kubernetes long-browser",
         ]
     ),
     # Eleven nodes with their jobs, and servers with short timeouts, starve on two cores beside any busy suite.
