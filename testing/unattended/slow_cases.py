@@ -7,9 +7,9 @@ import signal
 import threading
 import time
 from collections import Counter
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import ExitStack
+from contextlib import ExitStack, contextmanager
 
 import lasting_faults as faults
 from driver.host import processes_in, send
@@ -60,19 +60,33 @@ def no_spare_node(bed: Testbed) -> None:
 
 
 def agents_cut_from_peers(bed: Testbed) -> None:
-    _block_ports(bed, "agents-cut-from-peers", CUT_NODES, [_PEER_PORT])
+    """The job restarts once, and then runs unprotected in the same pods."""
+    with _blocked_ports(bed, "agents-cut-from-peers", CUT_NODES, [_PEER_PORT]) as job:
+
+        def orders() -> list[int]:
+            return [len(job.driver.logs.lines("fusebox-run: stepping aside: ", pod)) for pod in job.pods]
+
+        job.driver.until("all commands to step aside", lambda: all(orders()))
+        assert not job.driver.wait(job.removed_pods, 120)
+        seen = len(job.events())
+        job.until("steps", lambda: {line.pod for line in job.events()[seen:] if line.what == "step"} == set(job.pods))
+        assert orders() == [1, 1, 1]
+        bed.report("agents cut from peers", job.kind, "runs unprotected; no pod is deleted")
 
 
 def agents_cut_from_all(bed: Testbed) -> None:
-    _block_ports(bed, "agents-cut-from-all", CUT_NODES[1:], [_PEER_PORT, _OPERATOR_PORT])
+    name = "agents-cut-from-all"
+    with _blocked_ports(bed, name, CUT_NODES[1:], [_PEER_PORT, _OPERATOR_PORT]) as job:
+        _assert_stalls(bed, job, name, lambda: None)
 
 
-def _block_ports(bed: Testbed, name: str, on: list[str], ports: list[str]) -> None:
+@contextmanager
+def _blocked_ports(bed: Testbed, name: str, on: list[str], ports: list[str]) -> Iterator[UnattendedJob]:
     """The embedded cluster enforces no NetworkPolicy, so the nodes drop the frames, also those of replacements."""
     with bed.running(name, Workload("StatefulSet", on)) as (job,), ExitStack() as stack:
         for port in ports:
             stack.enter_context(faults.injected(bed, "cut", ["node/node10", "node/node11"], f"--tcp-port={port}"))
-        _assert_stalls(bed, job, name, lambda: None)
+        yield job
 
 
 def all_agents_crash(bed: Testbed) -> None:

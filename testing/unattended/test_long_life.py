@@ -136,9 +136,11 @@ class TestLongLife:
         with bed.running("bug", workload) as (job,), faults.defect(bed, job, place) as began:
             job.driver.until("the job to fail", lambda: job.owner_is("Failed"), seconds=900, poll_seconds=1)
             restarts, evictions = jobset_restarts(job.driver), job.evictions()
-            result = f"ends after {time.monotonic() - began:.0f} s, {evictions} evictions and {restarts} restarts"
+            seconds = time.monotonic() - began
+            result = f"ends after {seconds:.0f} s, {evictions} evictions and {restarts} restarts"
             bed.report(f"a bug: {place}", job.kind, result)
-            assert evictions <= 3 and restarts <= 2, result
+            # This job has never worked, so each failure within its minute can spend one of its 100 restarts.
+            assert seconds >= 60 and evictions <= 3 and restarts <= 15, result
             job.driver.until("all nodes to be open", lambda: not bed.closed(job), seconds=60)
             if place == "rank-1":
                 # This rank has had the error on three nodes, so the program counts as the cause.
