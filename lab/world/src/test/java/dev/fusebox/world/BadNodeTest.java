@@ -8,8 +8,10 @@ import dev.fusebox.world.cluster.IdleTime;
 import dev.fusebox.world.cluster.SimNode;
 import dev.fusebox.world.cluster.SimOwner;
 import dev.fusebox.world.cluster.UnattendedJob;
+import dev.fusebox.world.fault.AgentKilled;
 import dev.fusebox.world.fault.LastingFault;
 import java.util.List;
+import java.util.OptionalDouble;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -81,6 +83,20 @@ class BadNodeTest extends UnattendedScenario {
         assertThat(world.nodes.stream().flatMap(SimNode::taints))
                 .as(world::timeline)
                 .isEmpty();
+    }
+
+    @Test
+    void crashCountsAgainstItsNodeAlthoughTheAgentOfANotifiedPeerIsKilledJustAfterIt() {
+        start();
+        job.job.saveSeconds = OptionalDouble.of(10);
+        job.crash(pod(0), Crash.EXCEPTION);
+        world.run(2);
+        new AgentKilled().inject(world, pod(1), 3);
+        expectRecoveryWithin(120);
+        world.run(10);
+
+        crash(0, Crash.EXCEPTION);
+        expectAfter(0, MOVED);
     }
 
     @Test

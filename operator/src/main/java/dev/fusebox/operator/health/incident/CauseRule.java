@@ -90,6 +90,7 @@ final class CauseRule {
 
     private final List<CommandReport> reports;
     private final List<PodLoss> losses;
+    private final Predicate<PodLoss> cameAfterBurn;
     /** The pod to which the addresses in the victims' errors lead, if there is one. */
     private final Optional<Member> lostPeer;
 
@@ -99,7 +100,12 @@ final class CauseRule {
      */
     private final CommandReport earliest;
 
-    private CauseRule(Collection<CommandReport> unordered, Collection<PodLoss> anyLosses, Collection<Member> members) {
+    private CauseRule(
+            Collection<CommandReport> unordered,
+            Collection<PodLoss> anyLosses,
+            Collection<Member> members,
+            Predicate<PodLoss> cameAfterBurn) {
+        this.cameAfterBurn = cameAfterBurn;
         long origin = unordered.iterator().next().beganNanos();
         reports = unordered.stream()
                 .sorted(Comparator.comparingLong((CommandReport report) -> report.beganNanos() - origin)
@@ -121,14 +127,16 @@ final class CauseRule {
      *
      * @param reports the failures of commands; at least one
      * @param hasReported tells by UID whether a member has reported the epoch's end, or a failure of its command
+     * @param cameAfterBurn tells whether the lost pod had heard of the epoch's end from a peer
      */
     static Finding find(
             Collection<CommandReport> reports,
             Collection<PodLoss> losses,
             Collection<Member> members,
             Predicate<String> hasReported,
+            Predicate<PodLoss> cameAfterBurn,
             Optional<NamedHang> hang) {
-        CauseRule rule = new CauseRule(reports, losses, members);
+        CauseRule rule = new CauseRule(reports, losses, members, cameAfterBurn);
         return rule.killedProcess()
                 .or(() -> rule.lostPod(rule::isJustBefore))
                 .or(() -> hang.flatMap(rule::ofHang))
@@ -150,8 +158,8 @@ final class CauseRule {
 
     private boolean isJustBefore(PodLoss loss) {
         // When peers have declared the pod failed, the loss counts as earlier even if it was seen just after the first
-        // error, because the peers need seconds to agree.
-        boolean byVerdict = loss.kind() == PodLoss.Kind.DECLARED_FAILED;
+        // error, because the peers need seconds to agree. That does not hold for a pod that has heard of the error.
+        boolean byVerdict = loss.kind() == PodLoss.Kind.DECLARED_FAILED && !cameAfterBurn.test(loss);
         return isNear(loss) && (byVerdict || loss.seenNanos() - earliest.beganNanos() <= 0);
     }
 

@@ -7,6 +7,7 @@ import dev.fusebox.operator.health.input.ReceivedBurn;
 import dev.fusebox.operator.health.input.ReportedValues;
 import dev.fusebox.operator.health.suspicion.Suspicion;
 import dev.fusebox.operator.health.suspicion.SuspicionAggregator;
+import dev.fusebox.proto.v1.Cause;
 import dev.fusebox.proto.v1.LostContact;
 import dev.fusebox.proto.v1.MemberReport;
 import dev.fusebox.proto.v1.ProgressReport;
@@ -242,6 +243,15 @@ final class EpochEvidence {
     /** Returns whether the member has reported the burn, or a failure of its command. */
     boolean hasReported(String uid) {
         return burns.containsKey(uid) || reports.containsKey(uid);
+    }
+
+    /** Returns whether the member became unreachable only after a peer's signal had notified it of the burn. */
+    boolean cameAfterBurn(PodLoss loss) {
+        return loss.verdict() == VerdictKind.UNREACHABLE
+                && burns.get(loss.uid()) instanceof ReceivedBurn burn
+                && burn.report().getCause().getKind() == Cause.Kind.SIGNAL
+                && !burn.report().getCause().getOrigin().equals(loss.uid())
+                && burn.notifiedNanos().filter(at -> loss.seenNanos() - at > 0).isPresent();
     }
 
     /**

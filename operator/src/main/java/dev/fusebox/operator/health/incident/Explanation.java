@@ -159,6 +159,7 @@ record Explanation(
                         losses.values(),
                         known.members.values(),
                         known::hasReported,
+                        known::cameAfterBurn,
                         known.namedHang))
                 .filter(found -> !byJoin || found.error().isEmpty());
     }
