@@ -16,6 +16,9 @@ final class LinkEnds {
     /** The errors within this time of the first come from the link, and later ones from the processes that ended. */
     private static final long FIRST_ERRORS_NANOS = 2_000_000_000L;
 
+    /** A start of all pods can meet two nodes with dead links. */
+    private static final int MAX_ENDS = 4;
+
     private LinkEnds() {}
 
     /** Returns whether commands have failed, and each says only that it has lost a peer. */
@@ -25,10 +28,10 @@ final class LinkEnds {
     }
 
     /**
-     * Returns the UIDs of at most two pods, one of which has the dead link. When errors name their peers, these are the
-     * pods that all such connections have in common. Otherwise they are the pods with the first errors, unless there
-     * are more than two, as when all ranks time out. When a member is silent, has been declared failed, or has exited
-     * without an error, it is the peer that the others have lost, and no link is suspected.
+     * Returns the UIDs of the few pods among which the dead link is. When errors name their peers, these are the pods
+     * that all such connections have in common. Otherwise they are the pods with the first errors, unless those are
+     * many, or all of a job that is no pair, as when all ranks time out. When a member is silent, has been declared
+     * failed, or has exited without an error, it is the peer that the others have lost, and no link is suspected.
      *
      * @param hasExited tells by UID whether a member's supervisor has exited. In a drain, that can show before the
      *     pod's deletion does
@@ -58,7 +61,7 @@ final class LinkEnds {
             ends.addAll(connections.getFirst());
             connections.forEach(ends::retainAll);
         }
-        return ends.size() <= 2 ? List.copyOf(ends) : List.of();
+        return ends.size() <= Math.clamp(evidence.members.size() - 1, 2, MAX_ENDS) ? List.copyOf(ends) : List.of();
     }
 
     /** An address that several pods share, as on the host's network, identifies none of them. */

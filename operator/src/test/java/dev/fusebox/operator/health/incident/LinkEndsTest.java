@@ -118,12 +118,21 @@ class LinkEndsTest {
     }
 
     @Test
-    void errorsWithoutAddressesPointToTheirPodsUnlessThereAreMoreThanTwo() {
+    void errorsWithoutAddressesPointToTheirPodsUnlessTheseAreAllOrMoreThanFour() {
         loses("a", UNNAMED, 0);
         loses("b", UNNAMED, 100);
         assertThat(ends()).containsExactly("a", "b");
 
         loses("c", UNNAMED, 200);
+        assertThat(ends()).containsExactly("a", "b", "c");
+
+        loses("d", UNNAMED, 200);
+        assertThat(ends()).isEmpty();
+
+        List.of("e", "f").forEach(uid -> member(uid, "address-of-" + uid));
+        assertThat(ends()).containsExactly("a", "b", "c", "d");
+
+        loses("e", UNNAMED, 200);
         assertThat(ends()).isEmpty();
     }
 

@@ -10,7 +10,7 @@ import java.util.Optional;
  * memory or asked for the restart.
  *
  * @param what the failure's name in the records of these nodes
- * @param pods one for each of a few nodes. Of the two at the ends of a broken link, only one has the fault
+ * @param pods one for each of a few nodes. Of the two at the ends of each broken link, only one has the fault
  */
 public record Suspects(NodeRecord.What what, List<PodFact> pods) {
     public static final Suspects NONE = new Suspects(NodeRecord.What.CRASH, List.of());
