@@ -65,7 +65,7 @@ final class CauseRule {
     private static final long LATE_KILL_NANOS = 5 * SECOND_NANOS;
 
     /** Two events that are closer together than this have no known order, because errors and reports take time. */
-    private static final long SIMULTANEOUS_NANOS = SECOND_NANOS;
+    static final long SIMULTANEOUS_NANOS = SECOND_NANOS;
 
     /**
      * A process that is dying of an exception has closed its connections after this time. So errors that the exception

@@ -245,13 +245,15 @@ final class EpochEvidence {
         return burns.containsKey(uid) || reports.containsKey(uid);
     }
 
-    /** Returns whether the member became unreachable only after a peer's signal had notified it of the burn. */
+    /** Returns whether the member became unreachable clearly after a peer's signal had notified it of the burn. */
     boolean cameAfterBurn(PodLoss loss) {
         return loss.verdict() == VerdictKind.UNREACHABLE
                 && burns.get(loss.uid()) instanceof ReceivedBurn burn
                 && burn.report().getCause().getKind() == Cause.Kind.SIGNAL
                 && !burn.report().getCause().getOrigin().equals(loss.uid())
-                && burn.notifiedNanos().filter(at -> loss.seenNanos() - at > 0).isPresent();
+                && burn.notifiedNanos()
+                        .filter(at -> loss.seenNanos() - at > CauseRule.SIMULTANEOUS_NANOS)
+                        .isPresent();
     }
 
     /**
