@@ -18,6 +18,9 @@ _SIMULATION = "-XX:+IgnoreUnrecognizedVMOptions -XX:MaxInlineLevel=3 -XX:InlineS
 _SIMULATION += " -XX:+UnlockExperimentalVMOptions -XX:+UseCompactObjectHeaders -XX:+UseTransparentHugePages"
 # In the quick tier, the seeds of a test run side by side only on the cores that the other lanes leave.
 _SPARE_CORES = f"-Djava.util.concurrent.ForkJoinPool.common.parallelism={max(0, (os.cpu_count() or 1) - 2)}"
+# The simulated cluster runs in idle time, so it may use each core that the other lanes leave.
+_ALL_CORES = "-Djunit.jupiter.execution.parallel.enabled=true"
+_ALL_CORES += " -Djunit.jupiter.execution.parallel.mode.classes.default=concurrent"
 _COMPILE_KEPT_PASSES = '"$JAVA_HOME/bin/javac" -proc:none -cp "$(cat {module}/target/test-classpath)"'
 _COMPILE_KEPT_PASSES += ' -d "$REPORTS/classes" tools/test/junit/KeptPasses.java'
 
@@ -68,7 +71,8 @@ def junit(name: str, modules: str, needs: set[str], set_up: str = "", suffix: st
             cd "$root/$module"
             mkdir -p "$REPORTS/$module"
             case $module in
-                core | lab*) tuning="{_SIMULATION} {_SPARE_CORES * (not _is_long(name))}" ;;
+                lab/world) tuning="{_SIMULATION} {_ALL_CORES * (not _is_long(name))}" ;;
+                core | lab) tuning="{_SIMULATION} {_SPARE_CORES * (not _is_long(name))}" ;;
                 *) tuning="-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m" ;;
             esac
             "$JAVA_HOME/bin/java" {_JVM} $tuning "-Dfusebox.root=$root" \

@@ -81,7 +81,7 @@ _SUITES = [
     pytest("probe", testing("checks/probe"), {"Linux"}),
     go("plugin", "plugin", set()),
     junit("simulator", "lab", set(), suffix="Test"),
-    junit("simulated-cluster", "lab/world", set(), suffix="Test"),
+    in_idle_time(junit("simulated-cluster", "lab/world", set(), suffix="Test")),
     go("traces", "run", {"Linux"}, "-run=SimulatorsTraces ./internal/supervise"),
     go("fusebox-run", "run", AGENT, "-skip=SimulatorsTraces ./..."),
     pytest("python-client", ["client/python/tests"], JAVA | {"Linux"}),
@@ -123,7 +123,9 @@ _SUITES = [
     with_priority(pytest("long-clients", testing("compat checks/demo"), AGENT | BROWSER | HISTORY | {"curl"})),
     pytest("long-loopback", testing("training/loopback"), AGENT | {"curl", "openmpi-bin"}),
     replacing_cluster(pytest("long-embedded-cluster", testing("cluster/test"), CLUSTER)),
-    apart(junit("long-end-to-end", "testing/e2e", CLUSTER, NEW_CLUSTER), f"{BUILD_CLUSTER}; tools/test/build testing/e2e"),
+    apart(
+        junit("long-end-to-end", "testing/e2e", CLUSTER, NEW_CLUSTER), f"{BUILD_CLUSTER}; tools/test/build testing/e2e"
+    ),
     then_down(
         on_new_cluster("long-installed", "checks/installed checks/installed/dashboard walkthrough", INSTALLED | HISTORY)
     ),

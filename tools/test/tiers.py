@@ -22,7 +22,7 @@ class Stage:
 
 QUICK = [
     Stage(["build-java", "probe"], is_gate=True),
-    # Two lanes compute, and the third mostly waits. On two cores, each further one would slow the others down.
+    # The first lane computes, the third mostly waits, and the second takes the processor time that they leave.
     Stage(
         ["modules simulator", "simulated-cluster traces", "fusebox-run python-client java-client plugin"],
         is_gate=True,
