@@ -16,13 +16,18 @@ def last_of_transformers(folder: str) -> str | None:
 
 
 def last_of_lightning(folder: str) -> str | None:
-    """For the default names of ModelCheckpoint. A torn file lacks the end of its archive."""
-    return _highest_step(filter(zipfile.is_zipfile, Path(folder).glob("*step=*.ckpt")))
+    """For the default names of ModelCheckpoint."""
+    return _highest_step(filter(_lightning_has_finished, Path(folder).glob("*step=*.ckpt")))
 
 
 def last_sharded(folder: str) -> str | None:
     """For torch.distributed.checkpoint, with a folder step-N for each save. Its metadata follows all shards."""
     return _highest_step(metadata.parent for metadata in Path(folder).glob("step-*/.metadata"))
+
+
+def _lightning_has_finished(path: Path) -> bool:
+    """A torn file lacks the end of its archive. In a folder of shards, meta.pt comes last, or DeepSpeed's latest."""
+    return zipfile.is_zipfile(path) or zipfile.is_zipfile(path / "meta.pt") or (path / "latest").is_file()
 
 
 def _highest_step(paths: Iterable[Path]) -> str | None:
