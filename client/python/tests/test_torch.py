@@ -131,6 +131,12 @@ class WithoutAgentTest(unittest.TestCase):
             self.assertEqual(7, guard(self.absent, optional=True)(lambda: 7)())
         self.assertRegex(logged.output[0], "running without the Fusebox guard: cannot reach the agent at http:")
 
+    def test_optional_guard_runs_the_function_when_the_agent_dies_before_the_lifeline_is_held(self) -> None:
+        events = answers.held(answers.stream('event: snapshot\ndata: {"groups":[]}\n\n'))
+        with TestingAgent(answers.json(200, '{"groups":[]}'), events, answers.text("")) as dying:
+            with self.assertLogs("fusebox", "WARNING"):
+                self.assertEqual(7, guard(fusebox.Agent(dying.endpoint, answers.GUARD), optional=True)(lambda: 7)())
+
     def test_optional_guard_without_an_agent_passes_on_the_functions_error(self) -> None:
         with self.assertRaisesRegex(ValueError, "a bad batch"), guard(self.absent, optional=True):
             raise ValueError("a bad batch")

@@ -55,8 +55,8 @@ class Agent:
     def await_(self, group: str, epoch: int = 0, timeout: float = 30.0) -> Group:
         """Wait until the group is intact in that epoch or a later one.
 
-        All members get the same members in the same order. Raises `NotWholeError` if it takes longer than `timeout`
-        seconds; the message says how the group stands.
+        All members get the same order, but one that joins later gets a longer list. Raises `NotWholeError` after
+        `timeout` seconds; the message says how the group stands.
         """
         end = time.monotonic() + timeout
         progress.flush(self.address)  # A step of this epoch must not count in the next.

@@ -59,19 +59,26 @@ class guard(contextlib.ContextDecorator):  # noqa: N801 - used as a decorator
 
     def __enter__(self) -> guard:
         _check_nccl()
+        self._watch = None
         try:
-            self._watch = _Watch(self._agent)
+            self._watch = self._connect()
         except UnreachableError as why:
             if not self._optional:
                 raise
             LOG.warning("running without the Fusebox guard: %s", why)
-            self._watch = None
-            return self
+        return self
+
+    def _connect(self) -> _Watch:
+        watch = _Watch(self._agent)
         self._key = (os.getpid(), self._agent.endpoint)
         supervised = "FUSEBOX_EPOCH" in os.environ
-        self._lifeline = None if supervised else _lifelines.pop(self._key, None) or self._agent.lifeline()
-        self._watch.start()
-        return self
+        try:
+            self._lifeline = None if supervised else _lifelines.pop(self._key, None) or self._agent.lifeline()
+        except AgentError:
+            watch.stop()
+            raise
+        watch.start()
+        return watch
 
     def __exit__(self, kind: Any, error: BaseException | None, traceback: Any) -> None:
         if self._watch is None:

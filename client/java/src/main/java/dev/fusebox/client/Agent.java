@@ -78,7 +78,8 @@ public final class Agent {
     }
 
     /**
-     * Waits until the group is Intact in this epoch or a later one. All members get the same members in the same order.
+     * Waits until the group is Intact in this epoch or a later one. All members get the same order, but one that
+     * joins later gets a longer list.
      *
      * @throws AgentException with {@link Reason#NOT_WHOLE} on timeout; the message gives the group's state
      */
