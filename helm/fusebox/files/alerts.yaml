@@ -124,5 +124,5 @@ groups:
     for: 1m
     labels: {severity: critical}
     annotations:
-      summary: "Too many nodes fail at once, so Fusebox replaces only the lost pods of unattended jobs."
+      summary: "Too many nodes fail at once, so Fusebox holds most repairs back. It still replaces the lost pods of unattended jobs."
       description: "Other repairs resume when the nodes are back. Look for a shared cause, such as the network or the control plane."

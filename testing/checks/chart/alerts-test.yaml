@@ -207,7 +207,7 @@ tests:
     exp_alerts:
     - exp_labels: {severity: critical, pod: operator-a}
       exp_annotations:
-        summary: "Too many nodes fail at once, so Fusebox replaces only the lost pods of unattended jobs."
+        summary: "Too many nodes fail at once, so Fusebox holds most repairs back. It still replaces the lost pods of unattended jobs."
         description: "Other repairs resume when the nodes are back. Look for a shared cause, such as the network or the control plane."
 - name: a command that waits for a group fires an alert after five minutes
   interval: 1m
