@@ -29,9 +29,10 @@ final class LinkEnds {
 
     /**
      * Returns the UIDs of the few pods among which the dead link is. When errors name their peers, these are the pods
-     * that all such connections have in common. Otherwise they are the pods with the first errors, unless those are
-     * many, or all of a job that is no pair, as when all ranks time out. When a member is silent, has been declared
-     * failed, or has exited without an error, it is the peer that the others have lost, and no link is suspected.
+     * that explain all such connections with the fewest dead links. Otherwise they are the pods with the first errors.
+     * No link is suspected if the pods are many, or all of a job that is no pair, as when all ranks time out. Nor is one
+     * when a member is silent, has been declared failed, or has exited without an error, because that member is the
+     * peer that the others have lost.
      *
      * @param hasExited tells by UID whether a member's supervisor has exited. In a drain, that can show before the
      *     pod's deletion does
@@ -58,10 +59,32 @@ final class LinkEnds {
         if (connections.isEmpty()) {
             first.forEach(report -> ends.add(report.uid()));
         } else {
-            ends.addAll(connections.getFirst());
-            connections.forEach(ends::retainAll);
+            ends.addAll(commonEnds(connections));
+            if (ends.isEmpty()) {
+                ends.addAll(endsOfTwoLinks(connections));
+            }
         }
         return ends.size() <= Math.clamp(evidence.members.size() - 1, 2, MAX_ENDS) ? List.copyOf(ends) : List.of();
+    }
+
+    private static Set<String> commonEnds(List<List<String>> connections) {
+        Set<String> ends = new TreeSet<>(connections.getFirst());
+        connections.forEach(ends::retainAll);
+        return ends;
+    }
+
+    /** For connections without a common end. Returns the pods of each pair that is at an end of every connection. */
+    private static Set<String> endsOfTwoLinks(List<List<String>> connections) {
+        Set<String> ends = new TreeSet<>();
+        for (String pod : connections.getFirst()) {
+            Set<String> partners = commonEnds(
+                    connections.stream().filter(pair -> !pair.contains(pod)).toList());
+            if (!partners.isEmpty()) {
+                ends.add(pod);
+                ends.addAll(partners);
+            }
+        }
+        return ends;
     }
 
     /** An address that several pods share, as on the host's network, identifies none of them. */

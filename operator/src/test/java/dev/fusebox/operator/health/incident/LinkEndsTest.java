@@ -102,9 +102,32 @@ class LinkEndsTest {
     }
 
     @Test
-    void connectionsWithoutACommonEndPointToNoPod() {
+    void twoSeparateConnectionsPointToTheirEndsUnlessTheseAreAllPods() {
         loses("a", "b", 0);
         loses("c", "d", 0);
+        assertThat(ends()).isEmpty();
+
+        member("e", "address-of-e");
+        assertThat(ends()).containsExactly("a", "b", "c", "d");
+    }
+
+    @Test
+    void neighboursOfTwoDeadLinksInARingPointToThoseTwoPods() {
+        List.of("e", "f").forEach(uid -> member(uid, "address-of-" + uid));
+        loses("a", "b", 0);
+        loses("c", "b", 0);
+        loses("d", "e", 0);
+        loses("f", "e", 0);
+
+        assertThat(ends()).containsExactly("b", "e");
+    }
+
+    @Test
+    void connectionsThatNeedThreeDeadLinksPointToNoPod() {
+        List.of("e", "f", "g").forEach(uid -> member(uid, "address-of-" + uid));
+        loses("a", "b", 0);
+        loses("c", "d", 0);
+        loses("e", "f", 0);
 
         assertThat(ends()).isEmpty();
     }
