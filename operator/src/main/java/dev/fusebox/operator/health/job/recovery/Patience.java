@@ -78,7 +78,7 @@ record Patience(Attempts attempts, Stretch stretch, int limitSeconds) {
     /** Returns the sentence for a job that is handed over. */
     String why() {
         return attempts.hasWorked() || stretch.seconds() >= limitSeconds
-                ? "The program has kept failing for " + stretch.seconds() / 60 + " minutes without progress."
+                ? "The program has kept failing for " + Spans.text(stretch.seconds()) + " without progress."
                 : "The program has failed " + stretch.failures().size() + " times in a row without getting further.";
     }
 }

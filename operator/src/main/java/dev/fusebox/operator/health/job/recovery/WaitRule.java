@@ -169,7 +169,7 @@ enum WaitRule implements Rule<WaitRule.Wait, HandOver> {
                 || (wait.seconds < LONGEST_SECONDS && wait.stepsAsideSoon)) {
             return Optional.empty();
         }
-        String why = "No epoch could begin for " + wait.seconds / 60 + " minutes"
+        String why = "No epoch could begin for " + Spans.text(wait.seconds)
                 + wait.blocker().map(clause -> ", because " + clause).orElse("") + ".";
         double allWaits = IntStream.rangeClosed(0, wait.handOvers)
                 .mapToDouble(handOvers -> lengthOfWait(firstSeconds, handOvers))
