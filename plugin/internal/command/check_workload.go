@@ -126,10 +126,15 @@ func (r *workloadReader) readWorkload(ctx context.Context) (err error) {
 	r.facts.Namespace, r.facts.Kind, r.facts.Name = w.Namespace, w.Kind.Name, w.Name
 	r.readPods(ctx)
 	if r.object, err = r.client.Object(ctx, w); err != nil {
-		if apierrors.IsNotFound(err) && len(r.facts.Groups) == 0 && len(r.facts.Pods) == 0 {
+		hasTraces := len(r.facts.Groups) > 0 || len(r.facts.Pods) > 0
+		if apierrors.IsNotFound(err) && !hasTraces {
 			return cmp.Or(r.ended, fmt.Errorf("there is no %s in namespace %s; check the name and -n", w, w.Namespace))
 		}
-		r.unknown("Mistakes in the manifest", refused(err, "get "+w.String()+"; use check -f FILE"))
+		err = refused(err, "get "+w.String()+"; use check -f FILE")
+		if !hasTraces {
+			return cmp.Or(r.ended, fmt.Errorf("%s shows no pod and no group, and cannot be read: %w", w, err))
+		}
+		r.unknown("Mistakes in the manifest", err)
 	}
 	if r.namespace, err = r.client.Get(ctx, cluster.Namespaces, "", w.Namespace); err != nil {
 		r.unknown("The labels of the namespace", refused(err, "get it"))

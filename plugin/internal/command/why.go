@@ -52,6 +52,9 @@ func newWhy(s *session) *cobra.Command {
 			}
 			why = why.Refused(refusals)
 		}
+		if err := cmd.Context().Err(); err != nil {
+			return err
+		}
 		return format.print(s.Out, why)
 	}
 	return cmd

@@ -229,6 +229,13 @@ def test_viewer_gets_the_forecast_and_is_told_what_it_may_not_read(ml):
     ]
 
 
+def test_misspelt_workload_fails_also_for_a_viewer_who_may_not_read_its_kind(ml):
+    ml.program.state |= {"own_namespace": "ml", "forbidden": ["jobs"]}
+    done = ml.program.run("check", "job/typo", "-n", "ml")
+    assert done.returncode == 1
+    assert "job/typo shows no pod and no group, and cannot be read: your account may not get" in done.stderr
+
+
 def test_viewer_is_told_that_injection_is_unknown(ml):
     ml.job(pods=0, suspend=True)
     ml.program.state |= {"own_namespace": "ml", "forbidden": ["create pods"], "injects": False}
