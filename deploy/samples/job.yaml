@@ -45,7 +45,7 @@ spec:
     spec:
       subdomain: train
       restartPolicy: Never
-      # The program's time to end, also before a restart. Raise it above your slowest save.
+      # The program's time to end, also before a restart. Set it to twice your slowest save.
       terminationGracePeriodSeconds: 10
       containers:
       - name: train

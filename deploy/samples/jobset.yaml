@@ -23,7 +23,7 @@ spec:
         # A failed pod fails the Job, and the JobSet starts all pods again.
         backoffLimitPerIndex: 0
         maxFailedIndexes: 0
-        # An evicted pod is replaced alone, and costs no restart.
+        # An evicted pod is replaced alone, and does not fail the Job.
         podFailurePolicy:
           rules:
           - action: Ignore
@@ -37,7 +37,7 @@ spec:
               fusebox.dev/group: unattended
               fusebox.dev/run: torchrun
           spec:
-            # The program's time to end, also before a restart. Raise it above your slowest save.
+            # The program's time to end, also before a restart. Set it to twice your slowest save.
             terminationGracePeriodSeconds: 10
             restartPolicy: Never
             containers:

@@ -24,7 +24,7 @@ spec:
             fusebox.dev/group: unattended
             fusebox.dev/run: torchrun
         spec:
-          # The program's time to end, also before a restart. Raise it above your slowest save.
+          # The program's time to end, also before a restart. Set it to twice your slowest save.
           terminationGracePeriodSeconds: 10
           containers:
           - name: pytorch
