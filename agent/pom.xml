@@ -135,10 +135,10 @@
             <goals><goal>exec</goal></goals>
             <configuration>
               <executable>sh</executable>
-              <!-- The launcher splits these options at spaces, so the archive's path is relative. -->
+              <!-- The launcher splits these options at spaces, so the paths are relative. -->
               <workingDirectory>${project.build.directory}/fusebox-agent/lib</workingDirectory>
               <environmentVariables>
-                <FUSEBOX_JAVA_OPTIONS>-XX:ArchiveClassesAtExit=agent.jsa</FUSEBOX_JAVA_OPTIONS>
+                <FUSEBOX_JAVA_OPTIONS>-XX:ArchiveClassesAtExit=agent.jsa -XX:ErrorFile=../../class-archive-crash.log</FUSEBOX_JAVA_OPTIONS>
               </environmentVariables>
               <arguments>
                 <argument>${project.basedir}/src/main/dist/train</argument>
