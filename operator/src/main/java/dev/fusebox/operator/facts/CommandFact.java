@@ -40,6 +40,12 @@ public record CommandFact(
      */
     public record Deletion(Instant deadline, long graceSeconds) {}
 
+    /** Returns whether the pod's deletion has taken away the grace period of its spec. */
+    public boolean isDeletedByForce() {
+        return gracePeriodSeconds > 0
+                && deletion.filter(it -> it.graceSeconds() == 0).isPresent();
+    }
+
     /** Creates the fact for a command that no label has wrapped, in a pod without a grace period. */
     public CommandFact(boolean supervised, boolean running, boolean terminated, Optional<Deletion> deletion) {
         this(supervised, running, terminated, 0, deletion, Optional.empty(), RunRules.NONE, false);

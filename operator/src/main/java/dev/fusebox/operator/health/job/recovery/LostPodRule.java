@@ -100,8 +100,11 @@ enum LostPodRule implements Rule<LostPodRule.Candidate, LostPodRule.Loss> {
     /** Agents reach a new leader of the operator within this time. */
     private static final long DISCONNECTED_SECONDS = 30;
 
-    /** A kubelet that kills a container at the end of its grace period reports that within this time. */
-    private static final long KILL_SECONDS = 30;
+    /**
+     * A kubelet reports a deleted pod's end only after it has also removed the pod's network, which can take a busy
+     * node more than 30 s. It gives up a call to its runtime after this time, so only a longer wait shows a fault.
+     */
+    private static final long KILL_SECONDS = 120;
 
     /**
      * A new pod's agent gets this long to start. The pod's command waits no longer for it, so a slower agent is of no

@@ -20,10 +20,14 @@ final class NodeNotes {
                 .map(pod -> new Actions.NodeNote(pod.node(), failure.attempt().at(), what));
     }
 
-    /** Returns a note for each lost pod that has been evicted, and for each refused one. */
+    /**
+     * Returns a note for each lost pod that has been evicted, and for each refused one. A deletion by force gives the
+     * pod a new time of deletion, so it would count the pod twice.
+     */
     static Stream<Actions.NodeNote> of(List<Replacement> lost, RefusedPods refused) {
         Stream<Actions.NodeNote> evicted = lost.stream()
                 .filter(one -> one.removal().isConfirmed())
+                .filter(one -> !one.pod().command().isDeletedByForce())
                 .flatMap(one -> one.pod().command().deletion().stream()
                         .map(deletion -> new Actions.NodeNote(
                                 one.pod().node(),

@@ -1,5 +1,6 @@
 package dev.fusebox.operator.health.job.recovery;
 
+import dev.fusebox.operator.facts.CommandFact;
 import dev.fusebox.operator.facts.NewPodRules.Placement;
 import dev.fusebox.operator.facts.NodeRecord;
 import dev.fusebox.operator.facts.RemediationPolicy;
@@ -242,6 +243,7 @@ final class Sentences {
         });
         onPods("starts, and reaches only its peers", pod -> pod.running = true);
         onPods("(?:is|are) evicted", pod -> job.evict(pod.name));
+        onPods("is deleted by force", pod -> pod.deletion = Optional.of(new CommandFact.Deletion(job.wall(), 0)));
         onPods("(?:is|are) gone", pod -> job.remove(pod.name));
         onPods("(?:is|are) not admitted", pod -> {
             pod.refusedAt = Optional.of(job.wall());

@@ -112,7 +112,8 @@ final class StoryJob {
                 .filter(order -> order.pod().name().equals(name))
                 .forEach(order -> repairs.addFirst(
                         new RepairHistory.Entry(order.removal().id().text(), "Evict", name, wall())));
-        pod(name).deletion = Optional.of(new CommandFact.Deletion(wall().plusSeconds(30), 30));
+        pod(name).deletion = Optional.of(
+                new CommandFact.Deletion(wall().plusSeconds(StoryPod.GRACE_SECONDS), StoryPod.GRACE_SECONDS));
     }
 
     /** Taints the node for the move that the table has ordered. */

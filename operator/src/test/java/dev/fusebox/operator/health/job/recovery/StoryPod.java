@@ -26,6 +26,8 @@ import java.util.Set;
 
 /** A pod of a story, with its agent and supervisor. The pod {@code a2} is the second one of the rank {@code a}. */
 final class StoryPod {
+    static final long GRACE_SECONDS = 30;
+
     final String name;
     String node;
     boolean running;
@@ -124,7 +126,7 @@ final class StoryPod {
                         supervised && !aside,
                         running,
                         false,
-                        0,
+                        GRACE_SECONDS,
                         deletion,
                         command,
                         // The operator withdraws the rules of a terminating pod, on which those of a server depend.
