@@ -27,7 +27,7 @@ def marks_of(name: str, fusebox: bool) -> list[pytest.MarkDecorator]:
         choice = pytest.mark.rotating("waits of ten minutes") if fusebox else pytest.mark.only_in_full
     elif fusebox:
         workload = SHAPES[name].workload
-        choice = pytest.mark.rotating(f"shapes of {workload['apiVersion']} {workload['kind']}", cases=2)
+        choice = pytest.mark.rotating(f"shapes of {workload['apiVersion']} {workload['kind']}")
     else:
         choice = pytest.mark.when_changed(*SOURCES, *CONTROLLER_VERSIONS)
     return [pytest.mark.long, choice]

@@ -10,9 +10,11 @@ from walkthrough import Walkthrough
 
 @pytest.mark.long
 @pytest.mark.timeout(3600)
-def test_reader_installs_fusebox_by_the_tutorial_and_follows_every_page(cluster, empty_cluster, root, tmp_path):
+@pytest.mark.parametrize("pages", [PAGES[1::2], PAGES[2::2]], ids=["one-half", "other-half"])
+@pytest.mark.rotating
+def test_reader_installs_fusebox_by_the_tutorial_and_follows_the_pages(cluster, empty_cluster, root, tmp_path, pages):
     # The tutorial builds the images, which would take the agent away from the suites that run beside this one.
     copy = shutil.copytree(root, tmp_path / "fusebox", symlinks=True, ignore=shutil.ignore_patterns("target", ".git"))
     Walkthrough(os.environ, set_up=True, checkout=copy).follow(TUTORIAL)
-    for page in PAGES[1:]:
+    for page in pages:
         Walkthrough(cluster.environment).follow(page)

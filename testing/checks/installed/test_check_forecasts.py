@@ -110,6 +110,7 @@ def inject_faults(cluster, cases):
 
 
 @pytest.mark.long
+@pytest.mark.rotating("minutes with the plugin")
 @pytest.mark.usefixtures("injection")
 def test_what_check_predicts_for_three_faults_under_three_profiles_happens(empty_cluster, cluster, job_folder, report):
     assert cluster.node_count() == 3, "the cases need a cluster of three nodes"

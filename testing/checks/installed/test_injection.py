@@ -190,7 +190,7 @@ def test_status_names_a_failed_pod_that_uses_fusebox_run_but_got_no_agent(job):
 @pytest.mark.parametrize(
     "job",
     [
-        pytest.param(True, id="with", marks=pytest.mark.rotating(cases=6)),
+        pytest.param(True, id="with", marks=pytest.mark.rotating(cases=3)),
         pytest.param(
             False,
             id="without",

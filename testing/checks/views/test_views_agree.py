@@ -67,5 +67,6 @@ def test_views_of_each_type_of_group_agree_with_each_other_and_the_truth(moments
 
 
 @pytest.mark.long
+@pytest.mark.only_in_full
 def test_views_agree_in_200_seeds(views, tmp_path):
     assert len(check(record(tmp_path, 200), views)) == 9

@@ -120,7 +120,7 @@ def test_failure_of_one_of_four_ranks_is_named_and_restarts_all(
 
 @pytest.mark.long
 @pytest.mark.parametrize("way", HEALTHY_ENDS)
-@pytest.mark.rotating("healthy ends", cases=4)
+@pytest.mark.rotating("healthy ends", cases=2)
 def test_healthy_end_burns_nothing_in_two_stages_of_a_script(way, local, agent_home, fusebox_run, torch_environment):
     # A shell reaps its child at once, so the second stage leaves less evidence than the first.
     script = f"torchrun --nproc-per-node=1 $PROGRAM {way}; MASTER_PORT=$PORT python3 $PROGRAM {way}; echo finished"
@@ -135,7 +135,7 @@ def test_healthy_end_burns_nothing_in_two_stages_of_a_script(way, local, agent_h
 
 @pytest.mark.long
 @pytest.mark.parametrize("launch", OWN_LAUNCHES)
-@pytest.mark.rotating("healthy ends", cases=4)
+@pytest.mark.rotating("healthy ends", cases=2)
 def test_healthy_end_burns_nothing_under_a_launcher_that_spawns_or_restarts(
     launch, local, agent_home, fusebox_run, torch_environment
 ):

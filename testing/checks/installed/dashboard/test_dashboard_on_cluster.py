@@ -136,6 +136,7 @@ class TestDashboard:
 
 @pytest.mark.long
 class TestLastingTrouble:
+    @pytest.mark.rotating("minutes with the plugin")
     def test_all_views_show_a_member_that_is_down_also_after_six_minutes(
         self, cluster, job, dashboard, kubectl_fusebox, page, screenshot, tmp_path
     ):
