@@ -1,4 +1,4 @@
-"""Makes the table of docs/start/comparison.md, and writes it between the page's markers."""
+"""Makes the table of this folder's README, and writes it between the page's markers."""
 
 import re
 import statistics
@@ -9,11 +9,11 @@ from setups import FAULTS, Setup
 from summary import Summary, lines_changed, seconds_text
 
 PUBLISHED = Path(__file__).resolve().with_name("results.jsonl")
-PAGE = PUBLISHED.parents[3] / "docs/start/comparison.md"
+PAGE = PUBLISHED.with_name("README.md")
 _SECTION = """
 
 The table has the seconds until training goes on, as the median and the range of the
-[runs](../../testing/measure/rivals/results.jsonl). False restarts are counted at a healthy save of 20 s. The culprit
+[runs](results.jsonl). False restarts are counted at a healthy save of 20 s. The culprit
 is named if the tool singles out the faulty host: Fusebox in the group's status, `torchrun` and NVRx in that host's own
 log, and torchft by a quorum without it in the lighthouse's log.
 
