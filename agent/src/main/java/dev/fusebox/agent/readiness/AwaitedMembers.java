@@ -28,7 +28,8 @@ import java.util.Optional;
  * </ul>
  *
  * <p>All connections to a member count as one, because vLLM gets its answers on another than it sends on. The wait ends
- * when the member answers or its agent is heard, so it needs neither a new epoch nor a client's request. Pure.
+ * when the member answers, or when its agent is heard and TCP can have nothing left to send again. So its end needs
+ * neither a new epoch nor a client's request. Pure.
  */
 final class AwaitedMembers {
     /** How far the last heartbeat and the last data of a pod that has stopped may be apart on a busy node. */
@@ -42,12 +43,32 @@ final class AwaitedMembers {
     /** Data in both directions within this time is one exchange, whose order says nothing. */
     private static final long EXCHANGE_NANOS = Nanos.ofMillis(50);
 
+    /** Linux doubles the pause before it sends data again, up to this. */
+    private static final long LONGEST_PAUSE_NANOS = Nanos.ofMillis(120_000);
+
     private Map<MemberId, Silence> suspects = Map.of();
     private long requestNanos = Long.MIN_VALUE;
-    private List<RosterMember> awaited = List.of();
+    private List<Wait> waits = List.of();
 
     /** The span in which a suspected member's traffic has ended, if its whole pod has stopped or is cut off. */
     private record Silence(long earliestNanos, long latestNanos) {}
+
+    /** The server was last seen to wait for the silent member at seenNanos. A lost answer comes again by dueNanos. */
+    private record Wait(RosterMember member, long seenNanos, long dueNanos) {
+        /** If the member has sent nothing around the beginning of its silence, it may never answer over TCP. */
+        static Wait of(RosterMember member, Traffic traffic, Silence silence, long nowNanos) {
+            long pauseNanos = traffic.receivedNanos() < silence.earliestNanos()
+                    ? 0
+                    : Math.min(nowNanos - traffic.receivedNanos(), LONGEST_PAUSE_NANOS);
+            return new Wait(member, nowNanos, nowNanos + pauseNanos);
+        }
+
+        /** After a cut, the agents meet again long before TCP sends either side's data again. */
+        boolean goesOn(Traffic traffic, long nowNanos) {
+            boolean answered = traffic.receivedNanos() > seenNanos - MARGIN_NANOS;
+            return traffic.unacknowledged() || (!answered && nowNanos < dueNanos);
+        }
+    }
 
     /** The latest data on all connections to one member, in monotonic nanoseconds. */
     private record Traffic(long sentNanos, long receivedNanos, boolean unacknowledged) {
@@ -89,20 +110,22 @@ final class AwaitedMembers {
         sample.connections()
                 .forEach(one -> traffic.merge(one.peer(), Traffic.of(one, sample.atNanos()), Traffic::with));
         suspects = findSuspects(view, observed, sample.atNanos());
-        awaited = view.members().stream()
+        waits = view.members().stream()
                 .map(MemberView::member)
-                .filter(member -> Optional.ofNullable(traffic.get(member.id()))
-                        .filter(its -> isAwaited(member.id(), its, sample.atNanos()))
-                        .isPresent())
+                .map(member -> Optional.ofNullable(traffic.get(member.id()))
+                        .flatMap(its -> findWait(member, its, sample.atNanos())))
+                .flatMap(Optional::stream)
                 .toList();
     }
 
-    /** After a cut, the agents meet again long before TCP sends its data again. Until then the server still waits. */
-    private boolean isAwaited(MemberId member, Traffic traffic, long nowNanos) {
-        Silence silence = suspects.get(member);
-        return (silence != null && traffic.waits(silence, requestNanos, nowNanos))
-                || (traffic.unacknowledged()
-                        && awaited.stream().anyMatch(before -> before.id().equals(member)));
+    private Optional<Wait> findWait(RosterMember member, Traffic traffic, long nowNanos) {
+        Silence silence = suspects.get(member.id());
+        if (silence != null && traffic.waits(silence, requestNanos, nowNanos)) {
+            return Optional.of(Wait.of(member, traffic, silence, nowNanos));
+        }
+        return waits.stream()
+                .filter(wait -> wait.member().id().equals(member.id()) && wait.goesOn(traffic, nowNanos))
+                .findFirst();
     }
 
     /** In a large group, this member learns of most silences from other observers, and estimates their beginning. */
@@ -141,6 +164,6 @@ final class AwaitedMembers {
 
     /** Returns a member for which the server waits. */
     Optional<RosterMember> first() {
-        return awaited.stream().findFirst();
+        return waits.stream().map(Wait::member).findFirst();
     }
 }

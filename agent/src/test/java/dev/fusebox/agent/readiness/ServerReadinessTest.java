@@ -157,12 +157,36 @@ class ServerReadinessTest {
     }
 
     @Test
-    void waitEndsWithTheSuspicionUnlessDataIsStillUnacknowledged() {
+    void waitForAMemberThatNeverAnswersEndsWithTheSuspicionUnlessDataIsUnacknowledged() {
         sample(connection(8_000, 60_000, true));
         contact = Optional.of(new Contact(Contact.Link.DIRECT, 0));
         sample(connection(9_000, 61_000, true));
         assertThat(answer()).isEqualTo(WAITS);
         sample(connection(10_000, 62_000, false));
+        assertThat(answer()).isEqualTo(READY);
+    }
+
+    @Test
+    void waitOutlastsACutUntilTheAnswerThatItSwallowedComesAgain() {
+        sample(connection(9_900, 10_100, false));
+        contact = Optional.of(new Contact(Contact.Link.DIRECT, 0));
+        sample(connection(10_900, 11_100, false));
+        assertThat(answer()).isEqualTo(WAITS);
+        sample(connection(11_900, 900, false));
+        assertThat(answer()).isEqualTo(READY);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10000, 10", "600000, 120"})
+    void waitForAnAnswerThatNeverComesEndsAfterTheLongestPauseOfTcp(long silentMillis, int endsAfterSeconds) {
+        contact = Optional.of(new Contact(Contact.Link.UNRESPONSIVE, Nanos.ofMillis(silentMillis)));
+        sample(connection(silentMillis - 200, silentMillis, false));
+        contact = Optional.of(new Contact(Contact.Link.DIRECT, 0));
+        for (int seconds = 1; seconds <= endsAfterSeconds; seconds++) {
+            assertThat(answer()).isEqualTo(WAITS);
+            long ago = silentMillis + 1_000L * seconds;
+            sample(connection(ago - 200, ago, false));
+        }
         assertThat(answer()).isEqualTo(READY);
     }
 
