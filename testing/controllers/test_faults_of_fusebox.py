@@ -8,6 +8,7 @@ import pytest
 import python_image
 from driver.host import processes_in, send
 from sample_job import FAIL
+from samples import PODS
 from serving import Serving
 from stepless_job import C10D, SteplessJob
 from workloads import Workload
@@ -60,7 +61,7 @@ def test_job_runs_on_while_all_its_agents_are_killed_three_times_and_stopped(ben
     assert not job.wait(job.incidents, STALL_SECONDS)
 
     job.until("a Ready group", lambda: job.group_is("Ready", healthy=len(before)))
-    assert (restarts_of(job), job.logs.lines(" runs", after=since)) == (before, [])
+    assert (restarts_of(job), job.logs.lines(f" of {PODS} runs", after=since)) == (before, [])
     assert job.running_after(0)
     bench.report(job, "after that, a crash: all run again", job.until_running(job.send(FAIL, 1)))
 
