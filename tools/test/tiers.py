@@ -40,18 +40,18 @@ REST = [
 RELEASE = [
     # A build beside the tests would starve their agents, and one of the cluster holds the lock that each fault needs.
     Stage(["build-images build-releases downloads", "build-controllers"], is_gate=True),
-    # The first lane mostly waits. The suites that compute most come one after the other: the build of long-quickstart,
-    # long-training, and long-loopback. long-clients uses Chromium, so it runs while long-installed keeps the machine's
-    # cluster up.
+    # The first lane mostly waits. The suites that compute most, long-training and long-loopback, come one after the
+    # other. long-clients uses Chromium, so it runs while long-installed keeps the machine's cluster up.
     Stage(
         [
             "long-upgrade long-clients long-end-to-end long-fusebox-run long-cgroup-v2 long-modules",
             "long-controllers long-training long-loopback",
-            "long-quickstart long-installed embedded-cluster long-embedded-cluster long-oldest-kubernetes long-browser",
+            "long-installed embedded-cluster long-embedded-cluster long-oldest-kubernetes long-browser",
         ]
     ),
     # Eleven nodes with their jobs, and servers with short timeouts, starve on two cores beside any busy suite.
-    Stage(["long-unattended", "long-servers", "long-seeds"], cores_per_suite=2),
+    # long-quickstart builds everything from nothing, which would starve the operator of another suite.
+    Stage(["long-unattended", "long-servers long-quickstart", "long-seeds"], cores_per_suite=2),
 ]
 
 
