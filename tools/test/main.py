@@ -37,7 +37,7 @@ def read_options() -> argparse.Namespace:
     mode(
         "--release",
         action="store_true",
-        help="run a draw of the long tests, without those that have passed on this code; takes over two hours",
+        help="run a draw of the long tests, without those that have passed on this code; takes hours",
     )
     mode("--failed", action="store_true", help="run the tests that failed, and the suites that a run left undone")
     draw = parser.add_mutually_exclusive_group().add_argument
@@ -137,7 +137,7 @@ def left_out() -> list[str]:
     return [
         *textwrap.wrap(f"--quick has left out: {', '.join(tiers.names(tiers.REST))}.", 100, break_on_hyphens=False),
         "To run those, as root on Debian: ./fusebox test --rest --install",
-        "For the long tests, which take over two hours: ./fusebox test --release --install",
+        "For the long tests, which take hours: ./fusebox test --release --install",
     ]
 
 
