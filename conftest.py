@@ -2,7 +2,6 @@
 
 import functools
 import os
-import signal
 import subprocess
 from pathlib import Path
 
@@ -14,12 +13,7 @@ from driver.host import ROOT, tool
 from embedded import clients
 from last_release import COMMIT, RELEASE
 
-pytest_plugins = ["driver.fixtures"]
-
-
-def pytest_configure():
-    """SIGTERM acts as Ctrl-C does, so that the fixtures end their processes."""
-    signal.signal(signal.SIGTERM, signal.default_int_handler)
+pytest_plugins = ["driver.fixtures", "stop_on_signal"]
 
 
 def pytest_runtest_logreport(report):

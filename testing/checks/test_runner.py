@@ -2,6 +2,7 @@
 
 import subprocess
 import sys
+from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
 
 import pytest
@@ -97,6 +98,46 @@ def test_suites_count_as_failed_and_do_not_start_after_the_run_was_stopped(runne
     runner.run([Suite("a", "touch started")])
     assert runner.total.summary().endswith("\n0 passed, 1 failed")
     assert not (tmp_path / "started").exists()
+
+
+def stop_when_started(runner, folder, program):
+    """Runs the program below the suite's shell, which ends at the first signal. Returns the program's process ID."""
+    (folder / "program.sh").write_text(program)
+    with ThreadPoolExecutor() as pool:
+        running = pool.submit(runner.run, [Suite("a", "sh program.sh; true", deadline_seconds=300)])
+        pid = until("the program to start", lambda: (folder / "pid").exists() and (folder / "pid").read_text())
+        runner.stop()
+        running.result()
+    return int(pid)
+
+
+def test_stopped_run_kills_a_program_that_outlives_its_suites_shell(tmp_path):
+    runner = Runner(tmp_path, tmp_path / "reports", stop_seconds=0.1)
+    pid = stop_when_started(runner, tmp_path, "trap '' TERM; echo $$ >pid; exec sleep 600")
+    until("the program to end", lambda: not proc(pid, "cmdline"), 60)
+
+
+def test_stopped_run_waits_until_a_program_has_cleaned_up(runner, tmp_path):
+    slow = "for step in $(seq 200); do /bin/true; done; touch cleaned; exit"
+    stop_when_started(runner, tmp_path, f"trap '{slow}' TERM; echo $$ >pid; while :; do sleep 0.1; done")
+    assert (tmp_path / "cleaned").exists()
+
+
+@pytest.mark.parametrize("name", ["SIGINT", "SIGTERM"])
+def test_pytest_starts_no_further_test_after_a_signal_even_if_a_failing_clean_up_hides_it(root, tmp_path, name):
+    (tmp_path / "test_two.py").write_text(f"""
+import pathlib, signal
+def test_first():
+    try:
+        signal.raise_signal(signal.{name})
+    finally:
+        raise OSError("the cluster is gone")
+def test_second():
+    pathlib.Path("{tmp_path}/second").touch()
+""")
+    command = [sys.executable, "-Bm", "pytest", "--config-file=pytest.ini", "-p", "stop_on_signal", tmp_path]
+    done = subprocess.run(command, cwd=root, timeout=300)
+    assert (done.returncode, (tmp_path / "second").exists()) == (pytest.ExitCode.INTERRUPTED, False)
 
 
 def test_log_of_a_failed_suite_is_printed(runner, capsys):

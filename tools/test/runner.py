@@ -18,7 +18,8 @@ import results
 from results import Case, Results
 
 PROGRESS_SECONDS = 30
-STOP_SECONDS = 20
+# How long a suite may clean up after SIGTERM, which includes taking its cluster down on a busy machine.
+STOP_SECONDS = 90
 LOG_LINES_SHOWN = 300
 NEEDS_IN_WORDS = {"jdk": "a JDK >= 25", "clone": "a git clone", "history": "the git history (git fetch --unshallow)"}
 # While a suite has failed, not started or not finished, this file in its folder holds the arguments that repeat it.
@@ -57,7 +58,12 @@ class Runner:
     """With `resumes`, a suite that keeps passes leaves out its tests that have passed on this product code."""
 
     def __init__(
-        self, root: Path, folder: Path, progress_seconds: float = PROGRESS_SECONDS, resumes: bool = False
+        self,
+        root: Path,
+        folder: Path,
+        progress_seconds: float = PROGRESS_SECONDS,
+        stop_seconds: float = STOP_SECONDS,
+        resumes: bool = False,
     ) -> None:
         self.total = Results()
         self.outcomes: dict[str, Results] = {}
@@ -67,6 +73,7 @@ class Runner:
         self._folder = folder
         self._code = product.Snapshot(root)
         self._progress_seconds = progress_seconds
+        self._stop_seconds = stop_seconds
         self._began = time.monotonic()
         self._running: set[subprocess.Popen[bytes]] = set()
         self._stopped = False
@@ -199,14 +206,25 @@ class Runner:
         """Returns the exit code, or None if the deadline passed."""
         deadline = time.monotonic() + suite.deadline_seconds
         while (left := deadline - time.monotonic()) > 0 and not self._stopped:
-            with suppress(subprocess.TimeoutExpired):
-                return process.wait(min(left, self._progress_seconds))
-            self._say(suite, "".join(_lines(log)[-1:])[:150] or "running")
-        _signal_group(process, signal.SIGTERM)
-        with suppress(subprocess.TimeoutExpired):
-            process.wait(STOP_SECONDS)
-        _signal_group(process, signal.SIGKILL)
+            try:
+                code = process.wait(min(left, self._progress_seconds))
+            except subprocess.TimeoutExpired:
+                self._say(suite, "".join(_lines(log)[-1:])[:150] or "running")
+            else:
+                if not self._stopped:
+                    return code
+        self._end(process)
         return process.wait() if self._stopped else None
+
+    def _end(self, process: subprocess.Popen[bytes]) -> None:
+        """The shell ends at once, but the programs below it may take their time, or ignore the signal."""
+        # If stop() has ended the shell, a second signal would interrupt their clean-up.
+        if process.poll() is None:
+            _signal_group(process, signal.SIGTERM)
+        deadline = time.monotonic() + self._stop_seconds
+        while (process.poll() is None or _signal_group(process, 0)) and time.monotonic() < deadline:
+            time.sleep(0.1)
+        _signal_group(process, signal.SIGKILL)
 
     def _say(self, suite: Suite, text: str) -> None:
         print(f"[{time.monotonic() - self._began:4.0f} s] {suite.name}: {text}\n", end="", flush=True)
@@ -227,6 +245,9 @@ def _lines(log: Path) -> list[str]:
     return [line for line in log.read_text(errors="replace").splitlines() if line.strip()]
 
 
-def _signal_group(process: subprocess.Popen[bytes], number: signal.Signals) -> None:
+def _signal_group(process: subprocess.Popen[bytes], number: int) -> bool:
+    """Returns whether the group still has a process."""
     with suppress(ProcessLookupError):
         os.killpg(process.pid, number)
+        return True
+    return False
