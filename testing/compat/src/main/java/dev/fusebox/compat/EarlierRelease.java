@@ -215,13 +215,20 @@ final class EarlierRelease implements AutoCloseable {
         return condition.status().equals("True") ? condition.reason() : "";
     }
 
-    /** Cuts off the node, and returns when it is cordoned. */
+    /** Cuts off the node, and returns when it is cordoned and its group goes on without it. */
     void loseNode(String node) {
         progress.step("cutting " + node);
+        long epoch = holder.newest().epoch();
         cluster.cut(new Target.Node(node));
         if (!Poll.within(TIMEOUT, POLL, () -> !marker(node).isEmpty())) {
             throw new CommandFailure("release " + tag + " has not cordoned " + node + "; status: " + holder.newest());
         }
+        // If the cordon comes first, the next epoch would look like a burn during the upgrade.
+        holder.watch()
+                .await(
+                        "intact without " + node,
+                        state -> state.epoch() > epoch && state.fuse().equals(GroupState.INTACT),
+                        TIMEOUT);
     }
 
     /** The group's FailureGroup on the API server. */
