@@ -9,7 +9,7 @@ from driver import Job
 from driver.cluster import SYSTEM
 from last_release import PROGRAMS, RELEASE
 from release_changes import assert_serves_the_definitions_of, change_release, roll_back
-from released_workloads import HandWrittenJob, Service, TrainingJob
+from released_workloads import Service, TrainingJob
 
 # The first run on a machine builds the release.
 pytestmark = [pytest.mark.usefixtures("injection"), pytest.mark.timeout(3600)]
@@ -69,15 +69,3 @@ def test_upgrade_and_rollback_restart_no_program_and_later_faults_are_repaired_a
     assert store.repairs() == [("Restart", store.starts(member)[-1].uid) for member in (0, 1)]
     hows = [each.get("how") for each in job.incidents()]
     assert (hows[:2], hows[-1]) == (["Frozen", "Frozen"], "Crashed")
-
-
-# Until its next epoch, this job has the release's timeouts of 2 s, which the suites beside `upgrade` would exceed.
-@pytest.mark.long
-def test_job_with_the_releases_defaults_gets_patient_timeouts_and_is_not_restarted(empty_cluster, cluster, job):
-    cluster.install(release=RELEASE)
-    plain = HandWrittenJob(job)
-    plain.until_running()
-
-    change_release(cluster.install, plain)
-    job.until("a job's timeouts", lambda: plain.frozen_pod_is_noticed() == "after 60 s")
-    change_release(lambda: roll_back(cluster), plain)

@@ -110,7 +110,9 @@ _SUITES = [
     on_new_cluster("installed", "checks/installed"),
     on_new_cluster("workloads", "checks/installed/dashboard controllers controllers/servers training walkthrough"),
     on_new_cluster("unattended", "unattended unattended/oldest", nodes=8),
-    apart(on_new_cluster("upgrade", "upgrade", INSTALLED | HISTORY), f"{BUILD_CLUSTER}; {BUILD_RELEASES}"),
+    apart(
+        on_new_cluster("upgrade", "upgrade upgrade/alone", INSTALLED | HISTORY), f"{BUILD_CLUSTER}; {BUILD_RELEASES}"
+    ),
     maven("build-images", "-Pextras,images pre-integration-test", ALL_BUILT),
     Suite("build-releases", BUILD_RELEASES, frozenset(AGENT | HISTORY), has_tests=False),
     Suite("build-controllers", f"{BUILD_CLUSTER} --controllers all", frozenset(CLUSTER), has_tests=False),
@@ -158,6 +160,7 @@ _SUITES = [
         on_new_cluster("long-upgrade", "upgrade", INSTALLED | HISTORY),
         f"{BUILD_CLUSTER}; {BUILD_RELEASES}; tools/test/build testing/compat",
     ),
+    then_down(on_new_cluster("long-upgrade-alone", "upgrade/alone", INSTALLED | HISTORY)),
 ]
 # The suites that run only some parts of the product.
 _PARTS = {

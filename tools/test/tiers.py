@@ -49,9 +49,9 @@ RELEASE = [
             "long-installed embedded-cluster long-embedded-cluster long-oldest-kubernetes long-browser",
         ]
     ),
-    # Eleven nodes with their jobs, and servers with short timeouts, starve on two cores beside any busy suite.
+    # Eleven nodes with their jobs, and workloads with short timeouts, starve on two cores beside any busy suite.
     # long-quickstart builds everything from nothing, which would starve the operator of another suite.
-    Stage(["long-unattended", "long-servers long-quickstart", "long-seeds"], cores_per_suite=2),
+    Stage(["long-unattended", "long-upgrade-alone long-servers long-quickstart", "long-seeds"], cores_per_suite=2),
 ]
 
 
