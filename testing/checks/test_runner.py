@@ -177,7 +177,7 @@ def test_only_a_failure_before_the_cluster_keeps_later_suites_from_running(runne
         ("long-servers", 1, 1),
         ("long-servers", 2, 1),
         ("long-servers", 4, 2),
-        ("long-upgrade", 2, 3),
+        ("long-upgrade", 1, 2),
         ("operator", 1, 3),
     ],
 )

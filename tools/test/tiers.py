@@ -40,13 +40,13 @@ REST = [
 RELEASE = [
     # A build beside the tests would starve their agents, and one of the cluster holds the lock that each fault needs.
     Stage(["build-images build-releases downloads", "build-controllers"], is_gate=True),
-    # The first lane mostly waits. The suites that compute most, long-training and long-loopback, come one after the
-    # other. long-clients uses Chromium, so it runs while long-installed keeps the machine's cluster up.
+    # The first lane computes, and the second mostly waits. A third lane would starve their API servers and agents on
+    # two slow cores. Only the second has the machine's cluster and Chromium, so the two never disturb each other.
     Stage(
         [
-            "long-upgrade long-clients long-end-to-end long-fusebox-run long-cgroup-v2 long-modules",
-            "long-controllers long-training long-loopback",
-            "long-installed embedded-cluster long-embedded-cluster long-oldest-kubernetes long-browser",
+            "long-controllers long-training long-loopback long-modules long-fusebox-run long-cgroup-v2",
+            "long-installed long-clients long-browser long-upgrade long-end-to-end"
+            " long-oldest-kubernetes embedded-cluster long-embedded-cluster",
         ]
     ),
     # Eleven nodes with their jobs, and workloads with short timeouts, starve on two cores beside any busy suite.
