@@ -1,4 +1,4 @@
-"""A plugin of pytest: SIGTERM acts as Ctrl-C does, so that the fixtures end their processes, and both end the run."""
+"""A plugin of pytest: SIGTERM and Ctrl-C end the run, and let the fixtures end their processes first."""
 
 import signal
 

@@ -41,7 +41,7 @@ RELEASE = [
     # A build beside the tests would starve their agents, and one of the cluster holds the lock that each fault needs.
     Stage(["build-images build-releases downloads", "build-controllers"], is_gate=True),
     # The first lane computes, and the second mostly waits. A third lane would starve their API servers and agents on
-    # two slow cores. Only the second has the machine's cluster and Chromium, so the two never disturb each other.
+    # two slow cores. Chromium aborts its requests when the machine's cluster starts, so both are in the second lane.
     Stage(
         [
             "long-controllers long-training long-loopback long-modules long-fusebox-run long-cgroup-v2",
