@@ -1,9 +1,10 @@
 """The README's six faults, no rank twice, and the emergency stop, with the settings that Fusebox ships.
 
 Each case is a generator with one yield. The parts before it start the jobs, and run in turn. The parts after it mostly
-wait, and run side by side.
+wait, and run side by side, two for each core.
 """
 
+import os
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
 
@@ -26,6 +27,9 @@ CASES = [
     promised_faults.deleted_group,
     promised_faults.blocked_ports,
 ]
+# The pods of all cases would fill two slow cores even while they wait. A new agent would then get too little of its CPU
+# request to answer its peers, and Fusebox would replace its pod as lost.
+_CASES_AT_ONCE = 2 * (os.process_cpu_count() or 1)
 
 
 @pytest.fixture(scope="module")
@@ -38,7 +42,7 @@ def outcomes(request, root, injection, torch_environment, cluster, installed_for
     """A future for each selected case."""
     chosen = [item.callspec.params["case"] for item in request.session.items if item.cls is request.cls]
     bed = Testbed(cluster, empty_folder(root / "target/jobs/promises"), print)
-    with closing(bed), ThreadPoolExecutor(len(CASES)) as pool:
+    with closing(bed), ThreadPoolExecutor(_CASES_AT_ONCE) as pool:
 
         def begin(case):
             parts = case(bed, torch_environment)
