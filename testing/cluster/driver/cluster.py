@@ -128,6 +128,8 @@ class Cluster:
     def delete_namespace(self, name: str) -> None:
         """Does not wait until it is gone."""
         api.request("DELETE", f"/api/v1/namespaces/{name}")
+        # The controllers would give each pod its whole grace, and a kubelet does not shorten one that has begun.
+        api.request("DELETE", f"/api/v1/namespaces/{name}/pods?gracePeriodSeconds=1")
         # Kubernetes would delete the Jobs after the pods, but a Job with backoffLimitPerIndex keeps its failed pods.
         api.request("DELETE", f"/apis/batch/v1/namespaces/{name}/jobs?propagationPolicy=Background")
 

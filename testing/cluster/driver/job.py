@@ -161,5 +161,3 @@ class Job(AbstractContextManager[Any]):
             (self.folder / f"{self.namespace}.yaml").write_text(state.stdout + state.stderr, encoding="utf-8")
         with suppress(api.RefusedError):
             self.cluster.delete_namespace(self.namespace)
-            # The namespace's controller would wait 5 s, and then give each pod its whole grace.
-            api.request("DELETE", self._path("v1", "pods?gracePeriodSeconds=1"))
