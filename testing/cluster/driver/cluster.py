@@ -133,6 +133,23 @@ class Cluster:
         # Kubernetes would delete the Jobs after the pods, but a Job with backoffLimitPerIndex keeps its failed pods.
         api.request("DELETE", f"/apis/batch/v1/namespaces/{name}/jobs?propagationPolicy=Background")
 
+    def until_namespaces_are_gone(self, names: set[str]) -> None:
+        """Waits for deleted namespaces, which are named as in `namespaces`.
+
+        When their controller finds a pod, it sleeps for half of that pod's grace. A write to the namespace wakes it.
+        """
+
+        def are_gone() -> bool:
+            all_namespaces = api.request("GET", "/api/v1/namespaces")["items"]
+            left = [each for each in all_namespaces if f"namespace/{each['metadata']['name']}" in names]
+            for each in left:
+                each["metadata"]["annotations"] = {"last-poll": str(time.time())}
+                with contextlib.suppress(api.RefusedError):  # It has changed or gone meanwhile.
+                    api.request("PUT", f"/api/v1/namespaces/{each['metadata']['name']}", each)
+            return not left
+
+        until(f"the namespaces to go: {', '.join(sorted(names))}", are_gone, BUILD_SECONDS, poll_seconds=1)
+
     def reserve_unattended(self, jobs: int) -> str:
         """Creates the namespaces for that many unattended jobs. Returns the option of `install` that names them."""
         self.unattended_namespaces = [self.create_namespace(f"ml{number}") for number in range(jobs)]

@@ -9,10 +9,10 @@ from pathlib import Path
 import pytest
 from embedded import record
 
-from . import ROOT, Cluster, Job, LocalAgents, until
+from . import ROOT, Cluster, Job, LocalAgents
 from .api import RefusedError
 from .cluster import ONE_OPERATOR
-from .host import BUILD_SECONDS, empty_folder
+from .host import empty_folder
 
 # A Secret that the shared installation names and no namespace has. Pods start without it.
 PULL_SECRET = "fusebox-registry"
@@ -57,7 +57,7 @@ def empty_cluster(cluster: Cluster, pytestconfig: pytest.Config) -> Iterator[Non
     for name in created:
         with suppress(RefusedError):  # The case has deleted it.
             cluster.delete_namespace(name.removeprefix("namespace/"))
-    until("the case's namespaces to go", lambda: not created & cluster.namespaces(), BUILD_SECONDS, poll_seconds=1)
+    cluster.until_namespaces_are_gone(created)
 
 
 @pytest.fixture(scope="class")
