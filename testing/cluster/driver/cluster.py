@@ -144,7 +144,7 @@ class Cluster:
             left = [each for each in all_namespaces if f"namespace/{each['metadata']['name']}" in names]
             for each in left:
                 each["metadata"]["annotations"] = {"last-poll": str(time.time())}
-                with contextlib.suppress(api.RefusedError):  # It has changed or gone meanwhile.
+                with contextlib.suppress(api.RefusedError):  # The controller has changed or removed the namespace.
                     api.request("PUT", f"/api/v1/namespaces/{each['metadata']['name']}", each)
             return not left
 
